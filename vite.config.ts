@@ -2,7 +2,7 @@ import react from '@vitejs/plugin-react';
 import { defineConfig, mergeConfig } from 'vite';
 import type { ViteUserConfig } from 'vitest/config';
 import { contentPolicy, workerPolicy } from './src/build/content-policy.ts';
-import { firstFrame } from './src/build/first-frame.ts';
+import { firstFramePlugin } from './src/build/first-frame.ts';
 import { FIRST_LOAD } from './src/build/first-load.ts';
 import { networkFile } from './src/build/network-file.ts';
 import { offline } from './src/build/offline.ts';
@@ -11,31 +11,31 @@ import { plainExports } from './src/build/plain-exports.ts';
 import { reactModules } from './src/build/react-modules.ts';
 import { SINGLE, singleConfig, singleFile } from './src/build/single-file.ts';
 
-/** Tests that put something else in the place of a module, which no other may meet. */
+/** Tests that mock modules and therefore need isolation from other test files. */
 const APART = [
-  'test/property/share-work.test.ts',
+  'test/share/link-cost.test.ts',
   'test/swarm/{ages,members,switches}.test.ts',
   'test/worker/back.test.ts',
 ];
 
 const config: ViteUserConfig = {
   base: './',
-  plugins: [react(), reactModules(), firstFrame(), oldBrowser(), plainExports()],
+  plugins: [react(), reactModules(), firstFramePlugin(), oldBrowser(), plainExports()],
   worker: { format: 'es' },
   build: {
     target: 'es2023',
     sourcemap: true,
     rolldownOptions: {
-      // How long which plugin took is nobody's question who starts the page.
+      // Suppresses plugin timing warnings, which are noise for someone starting the app.
       checks: { pluginTimings: false },
       output: { codeSplitting: { groups: [FIRST_LOAD] } },
     },
   },
   test: {
-    // Generous: tests bound work, never time; a busy machine is not a failure.
+    // Generous because tests bound work, not time, and must pass on a busy machine.
     testTimeout: 180_000,
     hookTimeout: 180_000,
-    // Its default leaves one core idle: there are two.
+    // The default leaves one core idle, which is half of a two-core machine.
     maxWorkers: '100%',
     coverage: {
       include: ['src/engine/**/*.ts'],
@@ -52,7 +52,7 @@ const config: ViteUserConfig = {
           include: ['test/**/*.test.ts'],
           exclude: ['test/ui/**', 'test/e2e/**', ...APART],
           setupFiles: ['test/seeded.ts'],
-          // Nothing here outlives a test but what was imported: that is read once, not for each file.
+          // These tests share no state except imports, so modules are loaded once rather than per file.
           isolate: false,
         },
       },

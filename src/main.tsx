@@ -1,30 +1,30 @@
-/** Starts the application in a browser and keeps the page's language and theme in step. */
+/** Browser entry point: starts the app and keeps the document's language and theme in sync. */
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
-import { createBrowserApp } from './store/page/browser.ts';
+import { createBrowserApp } from './store/app/browser.ts';
 import type { Language, State } from './store/state/state.ts';
-import { hearDrops } from './ui/panels/judge/hear-drops.ts';
-import { hearFirstClick } from './ui/panels/room/room.ts';
+import { listenForFileDrops } from './ui/panels/consistency/file-drop-listener.ts';
+import { enterPresenterOnPageDown } from './ui/panels/presenter/presenter.ts';
 import { LiveMap } from './ui/page/map/map-wiring.tsx';
 import { AppShell } from './ui/shell/app-shell.tsx';
 import { fetchPanels } from './ui/page/panels.tsx';
 import { createScreen } from './ui/base/screen.ts';
 import { attachSounds } from './ui/shell/sound/attach-sounds.ts';
 import { needsHindiFont } from './ui/base/hindi-font.ts';
-import { hearEarlyPresses } from './ui/page/top/early-presses.ts';
-import { loadWords } from './words/load.ts';
+import { applyEarlyPresses } from './ui/page/top/early-presses.ts';
+import { loadWords } from './i18n/load.ts';
 import { keepOffline } from './worker/base/trusted.ts';
 
-const place = document.getElementById('root');
-if (!place) throw new Error('the page has no #root');
+const container = document.getElementById('root');
+if (!container) throw new Error('the page has no #root');
 
 const app = createBrowserApp();
 const screen = createScreen();
-const root = createRoot(place);
+const root = createRoot(container);
 const page = document.documentElement;
 
-/** Loads the words, then changes everything at once: no half-translated page. */
-async function speak(language: Language): Promise<void> {
+/** Loads a language's messages and font before rendering, so the page is never half translated. */
+async function applyLanguage(language: Language): Promise<void> {
   const words = await loadWords(language);
   if (needsHindiFont(language)) {
     const { hindiFontLoaded } = await import('./ui/base/hindi-font-face.ts');
@@ -32,7 +32,7 @@ async function speak(language: Language): Promise<void> {
   }
   if (app.store.getState().language !== language) return;
   page.lang = language;
-  // The stills must be gone before they are uncovered.
+  // Render synchronously, so the static placeholders are replaced before the page is unhidden.
   flushSync(() =>
     root.render(<AppShell shell={{ app, words, language, screen }} map={<LiveMap />} />),
   );
@@ -40,57 +40,57 @@ async function speak(language: Language): Promise<void> {
   app.actions.reread();
 }
 
-function dress(state: State): void {
+function applyTheme(state: State): void {
   page.dataset['theme'] = state.theme;
 }
 
-/** Keys pressed before their handler is here: it obeys them later, in order. */
+/** Key presses buffered until the key handler loads, then replayed in order. */
 const earlyKeys: KeyboardEvent[] = [];
 const holdKey = (event: KeyboardEvent): void => void earlyKeys.push(event);
 document.addEventListener('keydown', holdKey);
 
-/** Fetched at once, but not waited for: the page is drawn meanwhile. One that failed comes with a key. */
-async function hearKeys(): Promise<void> {
+/** Lazy-loads the key handler without blocking rendering. On failure, retries at the next key press. */
+async function loadKeyHandler(): Promise<void> {
   try {
     const { attachKeys } = await import('./ui/shell/keys/attach-keys.ts');
     document.removeEventListener('keydown', holdKey);
     attachKeys(app, screen, earlyKeys);
   } catch {
-    // They would be obeyed long after they were meant.
+    // Discard buffered keys, which would otherwise be replayed much too late.
     earlyKeys.length = 0;
-    addEventListener('keydown', () => void hearKeys(), { once: true });
+    addEventListener('keydown', () => void loadKeyHandler(), { once: true });
   }
 }
 
 app.start();
-void hearKeys();
+void loadKeyHandler();
 attachSounds(app);
-hearDrops(app);
-hearFirstClick({ app, screen });
-dress(app.store.getState());
+listenForFileDrops(app);
+enterPresenterOnPageDown({ app, screen });
+applyTheme(app.store.getState());
 app.store.subscribe((now, before) => {
-  if (now.theme !== before.theme) dress(now);
-  if (now.language !== before.language) void speak(now.language);
+  if (now.theme !== before.theme) applyTheme(now);
+  if (now.language !== before.language) void applyLanguage(now.language);
 });
-hearEarlyPresses(place, app.actions);
+applyEarlyPresses(container, app.actions);
 
-/** The panels come with the first touch, and with them all that a visit without a network needs. */
+/** Preloads the panels and caches the app for offline use. Runs on the first interaction. */
 async function fetchTheRest(): Promise<void> {
-  // One that fails is fetched again when it is opened.
+  // A panel that fails to load is fetched again when it is opened.
   await fetchPanels(app.store.getState().language).catch(() => undefined);
-  // A page opened from the file system has no server to do without.
+  // No offline cache is needed when the page is opened from the file system.
   if (!import.meta.env.PROD || !location.protocol.startsWith('http')) return;
   await keepOffline().catch(() => undefined);
 }
 for (const touch of ['pointerdown', 'keydown']) {
   addEventListener(touch, () => void fetchTheRest(), { once: true });
 }
-/** Whoever only watches touches nothing: then all that comes once a hand is asked for, or a run is there. */
+/** For users who only watch: preload once the opening prompts for an action or a run has loaded. */
 const stopWatching = app.store.subscribe(({ beat, asked, slice, embedded }) => {
   const isPlaying = beat !== null && (asked === null || asked === 'next');
-  // In somebody else's page nobody has asked for this one.
+  // Do not preload when embedded in another site, where the visitor may never use the app.
   if (embedded || slice.traceHash === '' || isPlaying) return;
   stopWatching();
   void fetchTheRest();
 });
-void speak(app.store.getState().language);
+void applyLanguage(app.store.getState().language);

@@ -1,13 +1,12 @@
 /**
- * Finds the browsers for tests and benchmark: CHROMIUM_PATH or FIREFOX_PATH, then the usual names;
- * WebKit as Debian's packages have it.
- * No browser is ever downloaded by the test tools themselves.
+ * Finds browsers for the tests and benchmark: CHROMIUM_PATH or FIREFOX_PATH first, then the usual names on PATH;
+ * WebKit from Debian's packages. The test tools never download a browser themselves.
  */
 import { spawnSync } from 'node:child_process';
 import { accessSync, constants, existsSync, readdirSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 
-/** The same engine without windows: each test begins a second sooner. */
+/** Headless-only builds are preferred: each test starts about a second sooner. */
 const SHELLS = ['chromium-headless-shell', 'chrome-headless-shell'];
 const NAMES = [
   ...SHELLS,
@@ -23,7 +22,7 @@ const MAC = [
   '/Applications/Chromium.app/Contents/MacOS/Chromium',
 ];
 
-/** Flags every start of it needs in containers without a GPU or a sandbox. */
+/** Flags that Chromium needs in containers without a GPU or a sandbox. */
 export const CHROMIUM_ARGUMENTS = [
   '--headless',
   '--no-sandbox',
@@ -51,14 +50,14 @@ function onPath(names) {
   return names.flatMap((name) => folders.map((folder) => join(folder, name))).find(executable);
 }
 
-/** Path of a Chromium, or null. */
+/** Returns the path of a Chromium executable, or null. */
 export function findChromium() {
   const chosen = process.env['CHROMIUM_PATH'];
   if (chosen) return executable(chosen) ? chosen : null;
   return onPath(NAMES) ?? MAC.find(executable) ?? null;
 }
 
-/** The same for Firefox, with FIREFOX_PATH. */
+/** Returns the path of a Firefox executable, or null. */
 export function findFirefox() {
   const chosen = process.env['FIREFOX_PATH'];
   if (chosen) return executable(chosen) ? chosen : null;
@@ -73,7 +72,7 @@ function within(folder, name) {
   return names.filter((one) => name.test(one)).map((one) => join(folder, one));
 }
 
-/** WebKit's driver, the browser it drives, and what gives both a screen where there is none; or null. */
+/** Returns the paths of WebKit's driver, its MiniBrowser and `xvfb-run`, or null if any is missing. */
 export function findWebKit() {
   const driver = onPath(['WebKitWebDriver']);
   const screen = onPath(['xvfb-run']);
@@ -85,7 +84,7 @@ export function findWebKit() {
 }
 
 /**
- * Installs packages where that is possible without asking: as root on a Debian.
+ * Installs packages with apt-get. Does nothing unless running as root on a system that has it.
  * @param {string} names
  * @param {(line: string) => void} say
  */
@@ -102,7 +101,7 @@ function install(names, say) {
 }
 
 /**
- * As `findChromium`, but installs the one without windows where it can.
+ * Like `findChromium`, but first tries to install the headless shell if it is missing.
  * @param {(line: string) => void} say
  */
 export function findOrInstallChromium(say) {
@@ -111,7 +110,7 @@ export function findOrInstallChromium(say) {
 }
 
 /**
- * As `findFirefox`, but installs one where it can.
+ * Like `findFirefox`, but first tries to install Firefox if it is missing.
  * @param {(line: string) => void} say
  */
 export function findOrInstallFirefox(say) {
@@ -120,7 +119,7 @@ export function findOrInstallFirefox(say) {
 }
 
 /**
- * As `findWebKit`, but installs it where it can.
+ * Like `findWebKit`, but first tries to install WebKit if it is missing.
  * @param {(line: string) => void} say
  */
 export function findOrInstallWebKit(say) {

@@ -1,17 +1,17 @@
 /**
  * The parts of `npm run prove`, each meant to take at most 15 minutes on two slow cores. A part lists what
- * it runs; test/tidy/parts.test.ts checks that together they run everything once.
+ * it runs; test/architecture/parts.test.ts checks that together they run everything once.
  */
 
 const SWARM_RUNS = 5000;
 
-/** A file runs on one core, so a long one is divided by its tests' titles. */
+/** A test file runs on one core, so split a long file by test title. */
 const byTitle = (paths, titles, matching, others) => ({
   [matching]: { paths, titles },
   [others]: { paths, titles: `^(?!.*${titles})` },
 });
 
-/** A file belongs to the part with the longest of these `paths` that it begins with. */
+/** A file belongs to the part whose `paths` has its longest prefix. */
 const VITEST = {
   ...byTitle(['test/swarm/swarm.test.ts'], 'is found', 'swarm-bugs', 'swarm-promises'),
   'swarm-changes': {
@@ -21,20 +21,20 @@ const VITEST = {
   engine: { paths: ['test/engine/'] },
   payments: { paths: ['test/engine/paytm/', 'test/engine/systems.'] },
   ...byTitle(['test/paper/'], 'pbs-', 'papers-staleness', 'papers'),
-  properties: { paths: ['test/property/', 'test/records/', 'test/links/'] },
+  properties: { paths: ['test/property/', 'test/history-io/', 'test/links/'] },
   fuzz: { paths: ['test/fuzz/'] },
   cli: { paths: ['test/cli/'] },
   manual: { paths: ['test/docs/'] },
-  // Also whatever folder is added later.
+  // Catch-all, including folders added later.
   rest: { paths: ['test/'] },
 };
 
-/** Playwright gives each shard as many tests, however long they take: long ones have shards of their own. */
+/** Playwright shards by test count, not duration, so slow specs get their own shards. */
 const BROWSERS = {
   'browsers-sizes': { paths: ['test/e2e/every-size.'], shards: 3 },
   'browsers-lessons': { paths: ['test/e2e/lessons.'], shards: 2 },
   'browsers-engines': {
-    paths: ['test/e2e/engines.', 'test/e2e/single-file.', 'test/e2e/deaths.'],
+    paths: ['test/e2e/engines.', 'test/e2e/single-file.', 'test/e2e/worker-recovery.'],
     shards: 1,
   },
   browsers: { paths: ['test/e2e/'], shards: 8 },
@@ -56,7 +56,7 @@ export const PARTS = Object.fromEntries([
   ),
 ]);
 
-/** What runs without `--part`. */
+/** The steps to run when `--part` is not given. */
 export const everything = (prove) => ({
   checks: true,
   build: true,
@@ -66,7 +66,7 @@ export const everything = (prove) => ({
   browsers: {},
 });
 
-/** Those of `files` that a part with these `paths` runs. */
+/** Returns the subset of `files` that belongs to the part with these `paths`. */
 export function filesOf(paths, files) {
   const longestFirst = Object.values({ ...VITEST, ...BROWSERS })
     .flatMap((part) => part.paths)
@@ -74,7 +74,7 @@ export function filesOf(paths, files) {
   return files.filter((file) => paths.includes(longestFirst.find((path) => file.startsWith(path))));
 }
 
-/** One line for the listing. */
+/** One-line description of a part, for the list of parts. */
 export function summaryOf({ checks, swarm, vitest, coverage, browsers }) {
   if (checks) return 'lint, format, types and the build';
   if (swarm) return `swarm, runs ${swarm.skip + 1} to ${swarm.skip + swarm.runs}`;

@@ -5,7 +5,7 @@ const PORT = Number(process.env['E2E_PORT'] ?? 4273);
 const executablePath = findChromium();
 if (executablePath === null) throw new Error('No Chromium found: set CHROMIUM_PATH.');
 
-/** The built app in a real browser. `npm test` builds it first. */
+/** Runs the built app in a real browser. `npm test` builds it first. */
 export default defineConfig({
   testDir: './e2e',
   outputDir: '../node_modules/.cache/cap-local/e2e',
@@ -19,17 +19,17 @@ export default defineConfig({
     baseURL: `http://127.0.0.1:${PORT}/`,
     locale: 'en-IN',
     timezoneId: 'Asia/Kolkata',
-    // It would answer for the network that tests slow down or cut; its own test lets it.
+    // The service worker would mask network throttling and offline tests. Its own test enables it.
     serviceWorkers: 'block',
-    // Recording costs more than the tests themselves: what failed is recorded when tried again.
+    // Tracing costs more than the tests themselves, so trace only retries.
     trace: 'on-first-retry',
     launchOptions: { executablePath, args: CHROMIUM_ARGUMENTS },
   },
   projects: [
-    // First, as it has the longest: nothing is left to wait for at the end.
+    // Listed first because it has the longest tests, which would otherwise finish last.
     {
       name: 'touch',
-      // What a mouse does as well is tried by touch in `prove`.
+      // Tests that also run with a mouse are repeated with touch only in `prove`.
       grep: process.env['PROVE'] ? /@touch/ : /@touch-only/,
       ...(process.env['PROVE'] ? {} : { grepInvert: /@prove/ }),
       use: {
@@ -41,7 +41,7 @@ export default defineConfig({
     },
     {
       name: 'desktop',
-      // Long ones that others mostly cover are for `prove`, too.
+      // Slow, largely redundant tests (@prove) run only in `prove`.
       grepInvert: process.env['PROVE'] ? /@touch-only/ : /@touch-only|@prove/,
       use: { browserName: 'chromium', viewport: { width: 1280, height: 720 } },
     },

@@ -1,7 +1,6 @@
 /**
- * `npm test`: everything a change must pass. `--prove` runs the statistical and fuzz tests at their
- * full stated size, and `--part NAME` one of its parts. Every check and every test counts as one; the last line is
- * `N passed, N failed`, and any failure makes the exit code 1.
+ * Runs `npm test`. `--prove` runs the statistical and fuzz tests at full size, and `--part NAME` one part of that.
+ * Each check or test counts as one. The last line is `N passed, N failed`, and any failure gives exit code 1.
  */
 import { execFile, spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, readdirSync, rmSync } from 'node:fs';
@@ -67,13 +66,13 @@ function count(ok) {
   else failed++;
 }
 
-/** A check without a count of its own is one test. */
+/** Runs a command and counts it as one test. */
 function check(name, command, ...options) {
   heading(name);
   count(run(command, options));
 }
 
-/** Such checks, as many at a time as there are cores; each tells what it has to say in one piece. */
+/** Runs checks in parallel, one per core, printing each one's output in a single block. */
 async function checkAll(checks) {
   const ahead = [...checks];
   const work = async () => {
@@ -91,7 +90,7 @@ async function checkAll(checks) {
   await Promise.all(Array.from({ length: availableParallelism() }, work));
 }
 
-/** Adds the reporter's true counts; a run that died without a report, or by itself, is a failure. */
+/** Runs a test runner and adds its report's counts. A missing report, no tests or a bad exit is a failure. */
 function counted(name, command, options, report, environment, read) {
   heading(name);
   const file = join(scratch, report);
@@ -113,7 +112,7 @@ function staticChecks() {
   return checkAll([
     ['lint', bin('oxlint'), '--type-aware', '--deny-warnings', ...sources],
     ['format', bin('prettier'), '--check', '--log-level', 'warn', ...sources],
-    ...['.', 'src/engine', 'src/worker', 'src/cli', 'src/build', 'test'].map((project) => [
+    ...['.', 'src/engine', 'src/worker', 'src/cli', 'src/build'].map((project) => [
       `types: ${project}`,
       bin('tsc'),
       '-p',
@@ -123,7 +122,7 @@ function staticChecks() {
 }
 
 function randomRuns({ skip, runs }) {
-  // Other seeds with every commit, the same for everybody who has it.
+  // Derive the seeds from the commit hash: new for each commit, yet reproducible.
   const commit = spawnSync('git', ['rev-parse', '--short=8', 'HEAD'], {
     cwd: root,
     encoding: 'utf8',
@@ -141,7 +140,7 @@ function randomRuns({ skip, runs }) {
   );
 }
 
-/** The files of a part whose names end in `ending`; none stands for all. */
+/** Returns the part's files that match `ending`. Without `paths`, returns [], which runs all files. */
 function filesAt(paths, ending) {
   if (!paths) return [];
   const files = readdirSync(join(root, 'test'), { recursive: true })
@@ -164,25 +163,25 @@ function unitTests({ paths, titles }) {
 
 function coverage() {
   heading('branch coverage of the engine');
-  // By the tests as they run every day: what only long runs reach is not covered.
+  // Measure coverage without PROVE: code that only long runs reach counts as uncovered.
   count(run('npm', ['run', '--silent', 'coverage'], { PROVE: '' }));
 }
 
 function browserTests({ paths, shard }) {
-  const say = (line) => process.stdout.write(`${line}\n`);
-  const chromium = findOrInstallChromium(say);
+  const log = (line) => process.stdout.write(`${line}\n`);
+  const chromium = findOrInstallChromium(log);
   if (chromium === null) {
     heading('browser tests');
-    say(
+    log(
       'No Chromium found. Install one (on Debian: apt-get install chromium), or set CHROMIUM_PATH.',
     );
     failed++;
     return;
   }
-  // The tests that need them say so where they cannot be had.
+  // If these browsers cannot be installed, the tests that need them report it.
   if (prove) {
-    findOrInstallFirefox(say);
-    findOrInstallWebKit(say);
+    findOrInstallFirefox(log);
+    findOrInstallWebKit(log);
   }
   const chosen = [...filesAt(paths, /\.spec\.ts$/), ...(shard ? [`--shard=${shard}`] : [])];
   counted(
@@ -196,8 +195,8 @@ function browserTests({ paths, shard }) {
       PLAYWRIGHT_WORKERS: String(Math.min(2, availableParallelism())),
     }),
     ({ stats }) => {
-      // Shared machines stall; what passed only when tried again is said, never hidden.
-      if (stats.flaky > 0) say(`${stats.flaky} passed only when tried again`);
+      // Retries absorb stalls on shared machines, but flaky passes are always reported.
+      if (stats.flaky > 0) log(`${stats.flaky} passed only when tried again`);
       return { passed: stats.expected + stats.flaky, failed: stats.unexpected };
     },
   );

@@ -1,4 +1,4 @@
-/** Every day the same draws: what fails once, fails again. The full sizes of `prove` draw anew. */
+/** Use a fixed seed so that failures reproduce. `prove` uses fresh seeds. */
 import * as fc from 'fast-check';
 
 if (!process.env['PROVE']) fc.configureGlobal({ seed: 1 });

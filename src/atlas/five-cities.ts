@@ -1,13 +1,16 @@
-/** How five cities with one machine each stand on the map of India: the south is crowded, so its signs stand at sea. */
+/**
+ * Map layout for five cities with one host each. South India is crowded, so the value labels of the southern
+ * cities are placed over the sea.
+ */
 import type { MapAtlas, SignSpot } from './mumbai.ts';
 
 const spot = (side: SignSpot['side'], dx: number, dy: number): SignSpot => ({ side, dx, dy });
 
 export const FIVE_CITIES: {
   readonly signs: MapAtlas['signs'];
-  /** Of people, by their city. */
+  /** Offsets of the client pins, by city. */
   readonly pins: Readonly<Record<string, { readonly dx: number; readonly dy: number }>>;
-  /** Where the usual bend would lay two cables on each other. */
+  /** Curvature overrides for links that would overlap with the default curvature. */
   readonly bows: Readonly<Record<string, number>>;
 } = {
   signs: {

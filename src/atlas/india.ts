@@ -1,15 +1,14 @@
 /**
- * India: its outline as officially depicted, its states, the land around it without borders, and how
- * the built-in cities stand on it. Fetched when a scenario in India is opened. Cables are modelled
- * routes, not a cable map. Geometry: see public/NOTICE.txt; simplified to about three kilometres,
- * islands whole.
+ * Map of India: the outline as officially depicted, state borders, neighbouring land without borders, and the
+ * layout of the built-in cities. Lazy-loaded with a scenario in India. Links are modelled routes, not real cables.
+ * Geometry (see public/NOTICE.txt) is simplified to about 3 km; islands are kept whole.
  */
 import states from './india-states.json' with { type: 'json' };
 import land from './asia-land.json' with { type: 'json' };
 import type { LandRing, LonLat, SignSpot } from './mumbai.ts';
 
-/** A line as whole hundredths of a degree: a place, then the way to each next one. */
-function line(steps: readonly number[]): LonLat[] {
+/** Decodes a delta-encoded polyline given in hundredths of a degree. */
+function decodePolyline(steps: readonly number[]): LonLat[] {
   const places: LonLat[] = [];
   let [lon, lat] = [0, 0];
   for (let i = 0; i + 1 < steps.length; i += 2) {
@@ -23,37 +22,37 @@ function line(steps: readonly number[]): LonLat[] {
 export const ABROAD: readonly LandRing[] = land.land.map((steps, i) => ({
   id: `abroad-${i}`,
   kind: 'abroad',
-  points: line(steps),
+  points: decodePolyline(steps),
   hosts: [],
 }));
 
-/** The mainland first; its hosts are the scenario's. */
+/** India's outline, mainland first. `hosts` is filled in from the scenario. */
 export const COUNTRY: readonly Omit<LandRing, 'hosts'>[] = states.outline.map((steps, i) => ({
   id: i === 0 ? 'india' : `island-${i}`,
   kind: 'country',
-  points: line(steps),
+  points: decodePolyline(steps),
 }));
 
-export const STATES: readonly (readonly LonLat[])[] = states.borders.map(line);
+export const STATES: readonly (readonly LonLat[])[] = states.borders.map(decodePolyline);
 
 export const ARABIAN_SEA: LonLat = [66.4, 15.4];
 
 type Shapes<T> = Readonly<Record<'wide' | 'phone' | 'low', T>>;
 
-/** How a city of the built-in stage is drawn, and where its people's pins stand. */
+/** Layout of a built-in city: its value label, racks and client pins. */
 export interface CityDrawing {
   readonly sign: Shapes<SignSpot>;
-  /** The middle of the fan its racks make, in degrees from east, upwards. */
+  /** Direction in which the city's racks fan out, in degrees anticlockwise from east. */
   readonly fan: Shapes<number>;
   readonly pin: Shapes<{ readonly dx: number; readonly dy: number }>;
 }
 
 const always = <T>(value: T): Shapes<T> => ({ wide: value, phone: value, low: value });
 
-/** On a phone the south-east corner belongs to the page's buttons. */
+/** Phones need their own layout because the page's buttons cover the south-east corner. */
 const onPhones = <T>(wide: T, phone: T): Shapes<T> => ({ wide, phone, low: phone });
 
-export const CITIES: Readonly<Record<string, CityDrawing>> = {
+export const CITY_DRAWINGS: Readonly<Record<string, CityDrawing>> = {
   mumbai: {
     sign: onPhones({ side: 'west', dx: -2, dy: 0 }, { side: 'west', dx: 0.2, dy: -2.8 }),
     fan: onPhones(205, 216),
@@ -76,9 +75,9 @@ export const CITIES: Readonly<Record<string, CityDrawing>> = {
   },
 };
 
-/** How the stages with banks are drawn: six signs have to fit where others have three. */
+/** Layout for topologies with banks, which must fit six value labels instead of three. */
 export interface BankDrawing {
-  /** From a city to its bank, in drawing units: far enough for a stroke to cut the line between them. */
+  /** Offset of each bank from its city, in drawing units. Long enough to cut the link with a swipe. */
   readonly beside: Readonly<Record<string, Shapes<{ readonly dx: number; readonly dy: number }>>>;
   readonly signs: Readonly<Record<string, Shapes<SignSpot>>>;
   readonly pins: Readonly<Record<string, Shapes<{ readonly dx: number; readonly dy: number }>>>;
@@ -87,7 +86,7 @@ export interface BankDrawing {
 
 const spot = (side: SignSpot['side'], dx = 0, dy = 0): SignSpot => ({ side, dx, dy });
 
-export const BANKS: BankDrawing = {
+export const BANK_DRAWING: BankDrawing = {
   beside: {
     'bank-mumbai': {
       wide: { dx: -2.4, dy: -3.8 },
@@ -123,7 +122,7 @@ export const BANKS: BankDrawing = {
   },
 };
 
-/** Sideways bend per length of the cables between cities. */
+/** Curvature of each intercity link: sideways offset divided by length. */
 export const BOWS: Readonly<Record<string, number>> = {
   'mumbai-delhi': -0.14,
   'mumbai-bengaluru': 0.03,

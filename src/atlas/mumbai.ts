@@ -1,13 +1,13 @@
 /**
- * The default stage: where its places are, how its cables bend and on which side each station sign
- * stands. Names are ids; words supplies what people read. Cables are modelled routes, not a cable
- * map. The coast is (c) OpenStreetMap contributors, ODbL-1.0, and lives in its own file.
+ * The default map: host positions, link curvature and value label placement. Names are ids; display names come
+ * from the message catalogues. Links are modelled routes, not real cables. The coastline, in a separate file, is
+ * (c) OpenStreetMap contributors, ODbL-1.0.
  */
 import { lakes, rings } from './mumbai-coast.json';
 
 export type LonLat = readonly [lon: number, lat: number];
 
-/** Which side of its node a sign stands on, and how far it is shifted, in drawing units. */
+/** Placement of a value label: the side of its node, and an offset in drawing units. */
 export interface SignSpot {
   readonly side: 'west' | 'east' | 'north' | 'south';
   readonly dx: number;
@@ -18,7 +18,7 @@ export interface LandRing {
   readonly id: string;
   readonly kind: 'island' | 'mainland' | 'isle' | 'country' | 'abroad';
   readonly points: readonly LonLat[];
-  /** Hosts standing on it. A ring without any goes with the ring named in `follows`. */
+  /** Hosts on this landmass. A ring without hosts is grouped with the ring named in `follows`. */
   readonly hosts: readonly string[];
   readonly follows?: string;
 }
@@ -26,24 +26,24 @@ export interface LandRing {
 export interface MapAtlas {
   readonly id: string;
   readonly hosts: Readonly<Record<string, LonLat>>;
-  /** Places that the stage must have room for, besides the network. */
+  /** Points that must fit in the viewport in addition to the network. */
   readonly shows?: readonly LonLat[];
-  /** A city's angles are true, a country's areas; by default a city's. */
+  /** Mercator (the default) preserves angles, for cities; conic preserves areas, for countries. */
   readonly projection?: 'mercator' | 'conic';
-  /** Hosts too close to be told apart on this map stand beside their place, in drawing units. */
+  /** Offsets, in drawing units, for hosts that would otherwise overlap on this map. */
   readonly racks?: Readonly<Record<string, { readonly dx: number; readonly dy: number }>>;
-  /** Hosts drawn nearer than they are, at the edge: how far away they are, in kilometres. */
+  /** Real distance in kilometres of off-map hosts, which are drawn at the map's edge. */
   readonly far?: Readonly<Record<string, number>>;
   readonly cables: readonly {
     readonly fibre: string;
     readonly a: string;
     readonly b: string;
-    /** Sideways bend per length; the sign picks the side. */
+    /** Curvature: sideways offset divided by length. Negative values bend to the other side. */
     readonly bow: { readonly wide: number; readonly phone: number };
   }[];
-  /** Hosts that no cable ends at: the node whose cables they share. */
+  /** Maps each host without links of its own to the node whose links it shares. */
   readonly beside?: Readonly<Record<string, string>>;
-  /** In a room, where signs are larger, one may have a place of its own. */
+  /** Value label placement by host. `room` overrides it in presenter view, where labels are larger. */
   readonly signs: Readonly<
     Record<string, { readonly wide: SignSpot; readonly phone: SignSpot; readonly room?: SignSpot }>
   >;
@@ -55,19 +55,19 @@ export interface MapAtlas {
   >;
   readonly rings: readonly LandRing[];
   readonly lakes: readonly (readonly LonLat[])[];
-  /** Quiet lines on the land: states. */
+  /** State borders, drawn faintly. */
   readonly borders?: readonly (readonly LonLat[])[];
-  /** Rounds of smoothing an outline needs; by default 2. */
+  /** Number of smoothing passes over the outlines. Defaults to 2. */
   readonly rounds?: number;
-  /** What stands elsewhere on a phone's map, and on one that is much wider than high. */
+  /** Layout overrides for phones (`phone`) and for short, wide viewports (`low`). */
   readonly phone?: Partial<Pick<MapAtlas, 'signs' | 'racks' | 'clients'>>;
   readonly low?: MapAtlas['phone'];
-  /** Where the sea's name begins. */
+  /** Start position of the sea's label. */
   readonly sea?: LonLat;
 }
 
-/** Each pair is the difference from the point before, in ten-thousandths of a degree. */
-function ring(steps: readonly number[]): LonLat[] {
+/** Decodes a delta-encoded ring given in ten-thousandths of a degree. */
+function decodeRing(steps: readonly number[]): LonLat[] {
   let [lon, lat] = [0, 0];
   const points: LonLat[] = [];
   for (let i = 0; i < steps.length; i += 2) {
@@ -107,7 +107,7 @@ export const MUMBAI: MapAtlas = {
       phone: { side: 'south', dx: 0.4, dy: 0.8 },
       room: { side: 'south', dx: 0.4, dy: 0.8 },
     },
-    // Beside its node it would take a quarter of a phone's width from the map.
+    // On a phone, a label beside this node would take a quarter of the screen's width from the map.
     vashi: {
       wide: { side: 'east', dx: 0, dy: 0.3 },
       phone: { side: 'north', dx: -4.8, dy: -2.2 },
@@ -122,29 +122,29 @@ export const MUMBAI: MapAtlas = {
     {
       id: 'mainland',
       kind: 'mainland',
-      points: ring(rings.mainland),
+      points: decodeRing(rings.mainland),
       hosts: ['vashi'],
     },
     {
       id: 'rewas-mandwa',
       kind: 'mainland',
-      points: ring(rings.rewas_mandwa),
+      points: decodeRing(rings.rewas_mandwa),
       hosts: [],
       follows: 'mainland',
     },
     {
       id: 'salsette',
       kind: 'island',
-      points: ring(rings.mumbai_salsette),
+      points: decodeRing(rings.mumbai_salsette),
       hosts: ['nariman-point', 'worli', 'bkc', 'andheri'],
     },
     ...[rings.elephanta, rings.butcher_island, rings.panju_island].map((points, i) => ({
       id: ['elephanta', 'butcher', 'panju'][i] ?? '',
       kind: 'isle' as const,
-      points: ring(points),
+      points: decodeRing(points),
       hosts: [],
       follows: 'mainland',
     })),
   ],
-  lakes: [lakes.powai, lakes.vihar, lakes.tulsi].map(ring),
+  lakes: [lakes.powai, lakes.vihar, lakes.tulsi].map(decodeRing),
 };

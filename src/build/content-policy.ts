@@ -1,41 +1,43 @@
 /**
- * Gives each built page its Content Security Policy: nothing runs or styles it but what the build made,
- * by its place beside the page or by its hash. Text never becomes a script, and the address of a worker
- * only by the one policy that `trusted.ts` in the worker's folder holds.
+ * Adds a Content Security Policy to each built page. Only the build's own scripts and styles are allowed, by
+ * origin or by hash. Strings cannot be run as scripts, and worker URLs must pass the single Trusted Types policy
+ * in the worker folder's `trusted.ts`.
  */
 import { createHash } from 'node:crypto';
 import type { Plugin } from 'vite';
 
 /**
- * A worker fetched by its address has no policy but what its own answer brings, whatever the page says
- * (HTML, "initialize worker global scope's policy container"). Opened by way of a `blob:` it would have
- * the page's, but Firefox then finds none of its further scripts without a network.
+ * A worker loaded by URL takes its policy from its own response headers, not from the page (HTML, "initialize
+ * worker global scope's policy container"). A `blob:` worker would inherit the page's policy, but Firefox then
+ * cannot load the worker's other scripts offline.
  */
 export const WORKER_POLICY = "default-src 'none'; script-src 'self'";
 
 const hashOf = (text: string): string =>
   `'sha256-${createHash('sha256').update(text).digest('base64')}'`;
 
-/** Hashes of what stands between `<tag>` and `</tag>`; scripts with a `src` have nothing there. */
+/** Hashes the contents of each inline `<tag>` element. Empty ones (scripts with `src`) are skipped. */
 const inlineHashes = (html: string, tag: 'script' | 'style'): readonly string[] =>
   Array.from(html.matchAll(new RegExp(`<${tag}\\b[^>]*>([^]*?)</${tag}>`, 'g')))
     .map(([, text = '']) => text)
     .filter((text) => text !== '')
     .map(hashOf);
 
-/** In a tag: styles and handlers that no hash of a block allows. */
-const LOOSE = /<[a-z][^<>]*\s(style|on[a-z]+)=/;
+/** Matches `style` and event handler attributes, which the policy's hashes do not allow. */
+const INLINE_ATTRIBUTE = /<[a-z][^<>]*\s(style|on[a-z]+)=/;
 
-/** `alone`: the page is one file, and what it brings along is in it. */
-export function policyOf(html: string, alone: boolean): string {
-  const beside = alone ? [] : ["'self'"];
+/** Builds the page's policy. `isSingleFile` means that all assets are inlined in the page. */
+export function policyOf(html: string, isSingleFile: boolean): string {
+  const sameOrigin = isSingleFile ? [] : ["'self'"];
   const directives: Readonly<Record<string, readonly string[]>> = {
-    'default-src': alone ? ["'none'"] : beside,
-    'script-src': [...beside, ...inlineHashes(html, 'script')],
-    'style-src': [...beside, ...inlineHashes(html, 'style')],
-    // A map is drawn to a picture by way of both.
-    'img-src': [...beside, 'data:', 'blob:'],
-    ...(alone ? { 'font-src': ['data:'], 'connect-src': ['data:'], 'worker-src': ['blob:'] } : {}),
+    'default-src': isSingleFile ? ["'none'"] : sameOrigin,
+    'script-src': [...sameOrigin, ...inlineHashes(html, 'script')],
+    'style-src': [...sameOrigin, ...inlineHashes(html, 'style')],
+    // Rendering a map to an image needs both `data:` and `blob:`.
+    'img-src': [...sameOrigin, 'data:', 'blob:'],
+    ...(isSingleFile
+      ? { 'font-src': ['data:'], 'connect-src': ['data:'], 'worker-src': ['blob:'] }
+      : {}),
     'object-src': ["'none'"],
     'base-uri': ["'none'"],
     'form-action': ["'none'"],
@@ -47,18 +49,18 @@ export function policyOf(html: string, alone: boolean): string {
     .join('; ');
 }
 
-/** The page with its policy before all that it is about; throws for a page that it would break. */
-export function withPolicy(html: string, alone: boolean): string {
+/** Inserts the policy ahead of all scripts and styles. Throws if the policy would break the page. */
+export function withPolicy(html: string, isSingleFile: boolean): string {
   const body = html.replaceAll(/<(script|style)\b[^>]*>[^]*?<\/\1>/g, '');
-  const loose = LOOSE.exec(body);
+  const loose = INLINE_ATTRIBUTE.exec(body);
   if (loose) throw new Error(`the page's policy would ignore this: ${loose[0].slice(0, 200)}`);
   const charset = /<meta charset="[^"]*" \/>/;
   if (!charset.test(html)) throw new Error('the page has no charset to put its policy behind');
-  const policy = `<meta http-equiv="Content-Security-Policy" content="${policyOf(html, alone)}" />`;
+  const policy = `<meta http-equiv="Content-Security-Policy" content="${policyOf(html, isSingleFile)}" />`;
   return html.replace(charset, (meta) => `${meta}\n    ${policy}`);
 }
 
-export function contentPolicy({ alone }: { readonly alone: boolean }): Plugin {
+export function contentPolicy({ alone: isSingleFile }: { readonly alone: boolean }): Plugin {
   return {
     name: 'content-policy',
     apply: 'build',
@@ -68,14 +70,14 @@ export function contentPolicy({ alone }: { readonly alone: boolean }): Plugin {
       handler: (_, bundle) => {
         for (const file of Object.values(bundle)) {
           if (file.type === 'asset' && file.fileName.endsWith('.html'))
-            file.source = withPolicy(String(file.source), alone);
+            file.source = withPolicy(String(file.source), isSingleFile);
         }
       },
     },
   };
 }
 
-/** `vite preview` sends the header that README.md in this folder recommends to hosts. */
+/** Makes `vite preview` send the worker policy header that this folder's README recommends. */
 export function workerPolicy(): Plugin {
   return {
     name: 'worker-policy',

@@ -1,15 +1,15 @@
 /**
- * Puts the first frame into index.html and, when building, the styles into its head: the page shows
- * itself with one request and no script.
+ * Prerenders the first frame into index.html and, in a build, inlines the styles, so that the page displays after
+ * one request and without scripts.
  */
 import react from '@vitejs/plugin-react';
 import { runnerImport } from 'vite';
 import type { Plugin } from 'vite';
 
-/** What the page shows before any script runs, rendered from the page's own components. */
-interface Still {
+/** Markup shown before any script runs, prerendered from the app's own components. */
+interface FirstFrameModule {
   firstFrame(): string;
-  /** What is drawn from wherever the page stands, also after the still is gone. */
+  /** Shared outline markup that the page keeps referring to after the first frame is replaced. */
   outlines(): string;
   readonly head: {
     readonly title: string;
@@ -19,7 +19,7 @@ interface Still {
   };
 }
 
-/** Markup alone is wanted here; the styles come from the bundle. */
+/** Stubs out CSS imports while prerendering; the styles come from the bundle. */
 const withoutStyles: Plugin = {
   name: 'without-styles',
   enforce: 'pre',
@@ -28,25 +28,25 @@ const withoutStyles: Plugin = {
 };
 
 /**
- * The page's policy knows no styles in tags: those of the still become rules of its sheet. They say what
- * no other rule says, so that their lesser weight changes nothing.
+ * Turns inline `style` attributes, which the CSP forbids, into stylesheet rules. No other rule sets the same
+ * properties, so the lower specificity is harmless.
  */
-function styledByRules(still: string) {
+function extractInlineStyles(frame: string) {
   const found: string[] = [];
-  const markup = still.replaceAll(/ style="([^"]*)"/g, (_, style: string) => {
+  const markup = frame.replaceAll(/ style="([^"]*)"/g, (_, style: string) => {
     if (!found.includes(style)) found.push(style);
     return ` data-styled="${found.indexOf(style)}"`;
   });
   return { markup, rules: found.map((style, i) => `[data-styled="${i}"]{${style}}`).join('') };
 }
 
-export function firstFrame(): Plugin {
+export function firstFramePlugin(): Plugin {
   return {
     name: 'first-frame',
     transformIndexHtml: {
       order: 'post',
       async handler(html, { bundle }) {
-        const { module } = await runnerImport<Still>('./src/ui/shell/first-frame.tsx', {
+        const { module } = await runnerImport<FirstFrameModule>('./src/ui/shell/first-frame.tsx', {
           configFile: false,
           logLevel: 'error',
           plugins: [react(), withoutStyles],
@@ -54,24 +54,24 @@ export function firstFrame(): Plugin {
         let styles = '';
         let page = html;
         for (const file of Object.values(bundle ?? {})) {
-          // Only what the page links itself: the font's sheet stays a file of its own.
+          // Inline only stylesheets that index.html links; the font stylesheet stays a separate file.
           const link = new RegExp(`<link([^>]*href="[./]*${file.fileName}"[^>]*)>`);
           if (file.type !== 'asset' || !file.fileName.endsWith('.css') || !link.test(page))
             continue;
-          // It stays as a sign to what comes later that these styles are here; no browser fetches it.
+          // A disabled link is never fetched, but tells lazy-loaded chunks that these styles are present.
           page = page.replace(link, '<link disabled$1>');
           styles += String(file.source);
           delete bundle?.[file.fileName];
         }
-        const still = styledByRules(module.firstFrame());
+        const frame = extractInlineStyles(module.firstFrame());
         return page
           .replaceAll('<!--title-->', () => module.head.title)
           .replaceAll('<!--description-->', () => module.head.description)
           .replace('<!--preview-->', () => module.head.preview)
-          .replace('<!--styles-->', () => `<style>${styles}${still.rules}</style>`)
+          .replace('<!--styles-->', () => `<style>${styles}${frame.rules}</style>`)
           .replace('<!--no-script-->', () => `<p class="no-script">${module.head.noScript}</p>`)
           .replace('<!--outlines-->', () => module.outlines())
-          .replace('<!--first-frame-->', () => still.markup);
+          .replace('<!--first-frame-->', () => frame.markup);
       },
     },
   };

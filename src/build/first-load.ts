@@ -1,12 +1,12 @@
 /**
- * One file of all scripts that the page needs before anybody touches it. Left to itself the bundler would
- * put what these share with later ones into a dozen files of a few lines.
+ * Bundles all scripts needed before the first interaction into one file. By default the bundler would split code
+ * shared with lazy chunks into a dozen tiny files.
  */
 import type { Rolldown } from 'vite';
 
 /**
- * Whatever `main.tsx` imports, and what that imports. Of a library of many parts, ours or not, come those
- * that are called; the service worker is an entry of its own.
+ * The transitive imports of `main.tsx`. The engine and d3 are excluded so that only their used parts are loaded;
+ * the service worker is a separate entry.
  */
 export const FIRST_LOAD: Rolldown.CodeSplittingGroup = {
   name: 'first',

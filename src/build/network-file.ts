@@ -1,13 +1,13 @@
 /**
- * A page opened at 127.0.0.1 cannot know where other devices find it, so it asks its server before it
- * shares a link (ui/panels/share/page-address.ts).
+ * A page opened at 127.0.0.1 does not know its LAN address, so it asks the server for that address before sharing
+ * a link (ui/panels/share/page-address.ts).
  */
 import type { Plugin } from 'vite';
 
-/** Answered with a JSON list of the page's URLs on the local network, the likeliest first. */
+/** Endpoint that returns the page's LAN URLs as a JSON list, most likely first. */
 export const NETWORK_PATH = '/network.json';
 
-/** For `npm start`, which is `vite preview`. */
+/** Serves `NETWORK_PATH` under `vite preview` (`npm start`). */
 export function networkFile(): Plugin {
   return {
     name: 'network-file',

@@ -1,6 +1,6 @@
 /**
- * Builds the service worker beside the page and tells it which files the page is made of, a name that
- * changes with any of them, and what workers may do.
+ * Builds the service worker and injects the list of files to cache, a version hash of those files and the workers'
+ * Content Security Policy.
  */
 import { createHash } from 'node:crypto';
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
@@ -9,7 +9,7 @@ import type { Plugin } from 'vite';
 import { WORKER_POLICY } from './content-policy.ts';
 
 const WORKER = 'sw.js';
-/** Not needed to run: sources for debuggers, and the pictures of the README and of chats. */
+/** True for files not to precache: the service worker, source maps, README and link preview images. */
 const isLeftOut = (name: string): boolean =>
   name === WORKER || name.endsWith('.map') || ['screenshot.png', 'preview.png'].includes(name);
 

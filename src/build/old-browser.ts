@@ -1,6 +1,6 @@
 /**
- * Puts a notice for unsupported browsers into index.html. Without it they would show the first frame,
- * frozen. Its script is ES5 and its styles are CSS 2, so that any browser can show it.
+ * Adds an unsupported-browser notice to index.html; such browsers would otherwise show a frozen first frame. The
+ * notice uses only ES5 and CSS 2, so any browser can display it.
  */
 import { runnerImport } from 'vite';
 import type { Plugin } from 'vite';
@@ -8,8 +8,8 @@ import type { Plugin } from 'vite';
 const OLDEST = 'Chrome 111, Edge 111, Firefox 121, Safari 16.4';
 
 /**
- * `toSorted` stands for ES2023. The others are the last features that the page needs to reach each
- * engine: `color-mix()` in Chrome, `:has()` in Firefox, the unit `lh` in Safari.
+ * Feature detection. `toSorted` tests for ES2023. The others are the required feature that each browser shipped
+ * last: `color-mix()` in Chrome, `:has()` in Firefox, the `lh` unit in Safari.
  */
 const SCRIPT = `(function () {
   var notice = document.getElementById('old-browser');
@@ -35,7 +35,7 @@ const STYLES = [
   '#old-browser button{padding:9px 16px;border:1px solid;background:#fff;color:#0b4a82;font:inherit}',
 ].join('');
 
-interface Words {
+interface NoticeModule {
   readonly OLD_BROWSER: Readonly<
     Record<string, { title: string; needs: (p: { browsers: string }) => string; anyway: string }>
   >;
@@ -47,7 +47,7 @@ export function oldBrowser(): Plugin {
     transformIndexHtml: {
       order: 'post',
       async handler(html) {
-        const { module } = await runnerImport<Words>('./src/words/old-browser.ts', {
+        const { module } = await runnerImport<NoticeModule>('./src/words/old-browser.ts', {
           configFile: false,
           logLevel: 'error',
         });

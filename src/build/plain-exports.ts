@@ -1,6 +1,7 @@
 /**
- * Vitest turns each use of an import into a call of a getter on a hash table, which a simulation does millions
- * of times. Once a module has run, its exports become plain fields: the linter forbids exported variables.
+ * Vitest compiles each use of an import to a getter call, which a simulation makes millions of times. This snippet
+ * turns a module's exports into plain fields after the module has run. That is safe because the linter forbids
+ * mutable exports.
  */
 import type { Plugin } from 'vite';
 

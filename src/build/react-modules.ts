@@ -1,13 +1,10 @@
-/**
- * React is published as CommonJS, of which a bundler must keep every export. Its production files are
- * given to the bundler as ES modules instead, line for line, so that only what the page calls is kept.
- */
+/** Rewrites React's CommonJS production files as ES modules, line for line, so that the bundler can tree-shake them. */
 import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import type { Plugin } from 'vite';
 
-/** What the page imports, and the file of its package that holds it. */
+/** Maps each import specifier to the name of its production file. */
 const PRODUCTION: Readonly<Record<string, string>> = {
   react: 'react',
   'react/jsx-runtime': 'react-jsx-runtime',
@@ -20,7 +17,7 @@ function fileOf(imported: string, name: string): string {
   return join(folder, 'cjs', `${name}.production.js`).replaceAll('\\', '/');
 }
 
-/** Throws for a file that uses `exports` or `require` in any other way than React's do today. */
+/** Converts a React CommonJS file to ESM. Throws on an unrecognised use of `exports` or `require`. */
 export function asModule(script: string): string {
   const imports: string[] = [];
   const names = new Set<string>();
@@ -48,7 +45,7 @@ export function reactModules(): Plugin {
     resolveId: { filter: { id: /^react/ }, handler: (id) => files.get(id) },
     load: {
       filter: { id: /\/cjs\/react[\w-]*\.production\.js$/ },
-      // zustand imports all of it by default.
+      // zustand uses React's default import, so provide a default export.
       handler: (id) =>
         `${asModule(readFileSync(id, 'utf8'))}export * as default from ${JSON.stringify(id)};`,
     },

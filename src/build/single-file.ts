@@ -1,6 +1,6 @@
 /**
- * `vite build --mode single`: the whole page as one file that works by double click. Workers and fonts
- * travel inside the script, the script inside the page.
+ * `vite build --mode single` builds the app as one HTML file that opens without a server. Scripts, workers and
+ * fonts are all inlined.
  */
 import { readFileSync } from 'node:fs';
 import type { Plugin, UserConfig } from 'vite';
@@ -8,11 +8,11 @@ import type { Plugin, UserConfig } from 'vite';
 export const SINGLE = 'single';
 const NAME = 'cap-local.html';
 
-/** `new Worker(new URL('./x.worker.ts', import.meta.url), …)`: a file of its own, which there is not. */
+/** Matches `new Worker(new URL('./x.worker.ts', import.meta.url), …)`, which must be inlined. */
 const WORKER = /new Worker\(new URL\('(\.\/[\w.-]+)', import\.meta\.url\), \{[^}]*\}\)/;
 const TRUSTED = '/src/worker/base/trusted.ts';
-/** A link to a file beside the page: the text itself, to be saved. */
-const BESIDE = /href="([\w.-]+\.(?:txt|json))"/g;
+/** Matches links to files in public/, which are turned into `data:` downloads. */
+const PUBLIC_FILE_LINK = /href="([\w.-]+\.(?:txt|json))"/g;
 
 const dataUrl = (type: string, file: string): string =>
   `data:${type};base64,${readFileSync(new URL(`../../public/${file}`, import.meta.url), 'base64')}`;
@@ -35,12 +35,12 @@ export function singleFile(): Plugin {
     name: 'single-file',
     enforce: 'pre',
     transform(code, id) {
-      // What the bundler writes around such a worker opens it like any other of the page.
+      // Make Vite's inline-worker wrapper use the Trusted Types `Worker`, like the rest of the app.
       if (id.endsWith('?worker&inline'))
         return { code: `import { Worker } from '${TRUSTED}';\n${code}`, map: null };
       const worker = WORKER.exec(code)?.[1];
       const text = code.replace(
-        BESIDE,
+        PUBLIC_FILE_LINK,
         (_, file: string) => `download="${file}" href="${dataUrl('text/plain', file)}"`,
       );
       if (worker === undefined) return text === code ? null : { code: text, map: null };
@@ -65,7 +65,7 @@ export function singleFile(): Plugin {
         }
         html = html
           .replace(/ *<link rel="(apple-touch-icon|manifest)"[^>]*>\n/g, '')
-          // A file that is sent by mail has no address for a chat to look at.
+          // Drop the link preview tags: a standalone file has no URL to preview.
           .replace(/ *<meta (property|name)="(og|twitter):[^>]*>\n/g, '')
           .replace('./icon.svg', () => dataUrl('image/svg+xml', 'icon.svg'));
         delete bundle['index.html'];

@@ -1,8 +1,7 @@
-/** Bundles an entry of the command line with everything it imports. */
 import { join } from 'node:path';
 import { build } from 'vite';
 
-/** Writes `src/cli/NAME.ts` as the single file `NAME.mjs` into `folder`, which it empties. */
+/** Bundles `src/cli/NAME.ts` and its imports into `folder/NAME.mjs`. Empties `folder` first. */
 export async function bundle(root, name, folder) {
   await build({
     configFile: false,

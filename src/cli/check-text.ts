@@ -1,26 +1,26 @@
-/** What `check` found: an object a line for programs, sentences for people. */
+/** Formats the results of `check` as JSON lines or as text. */
 import type { Verdict } from '../engine/index.ts';
-import type { ExplainedOperation, Explanation } from '../records/explain.ts';
-import { findingOf, LEVELS } from '../records/judge.ts';
-import type { JudgedRecord } from '../records/judge.ts';
-import { count } from '../words/format.ts';
-import type { JudgeMessages } from '../words/load-judge.ts';
-import type { CliWords } from '../words/cli/index.ts';
-import type { RecordMessages } from '../words/load-records.ts';
-import { explanationSentences } from '../words/records/explanation-text.ts';
-import { isolationSentences, levelsText, verdictText } from '../words/records/judged-text.ts';
+import type { ExplainedRecordOperation, Explanation } from '../history-io/explain.ts';
+import { findingOf, TRANSACTION_LEVELS } from '../history-io/check.ts';
+import type { JudgedRecord } from '../history-io/check.ts';
+import { count } from '../i18n/format.ts';
+import type { JudgeMessages } from '../i18n/load-judge.ts';
+import type { CliWords } from '../i18n/cli/index.ts';
+import type { RecordMessages } from '../i18n/load-records.ts';
+import { explanationSentences } from '../i18n/history-io/explanation-text.ts';
+import { isolationSentences, levelsText, verdictText } from '../i18n/history-io/judged-text.ts';
 import {
   noteSentences,
   recordProblemText,
   recordWarningText,
-} from '../words/records/problem-text.ts';
+} from '../i18n/history-io/problem-text.ts';
 import { forTerminal } from './usage.ts';
 
 export function checkedJson(judged: readonly JudgedRecord[], words: RecordMessages): string {
   return judged.map((one) => `${JSON.stringify(objectOf(one, words))}\n`).join('');
 }
 
-/** The shape that others build on; records/README.md documents it. */
+/** One result of `check --json`. A public format, documented in history-io/README.md. */
 function objectOf(judged: JudgedRecord, words: RecordMessages): object {
   const { id, line } = judged;
   if (judged.kind === 'broken') {
@@ -30,7 +30,9 @@ function objectOf(judged: JudgedRecord, words: RecordMessages): object {
     const holds = { ok: true, violated: false, unknown: null };
     return {
       id,
-      ...Object.fromEntries(LEVELS.map((level) => [level, holds[judged.verdicts[level]]])),
+      ...Object.fromEntries(
+        TRANSACTION_LEVELS.map((level) => [level, holds[judged.verdicts[level]]]),
+      ),
     };
   }
   const { explanation } = judged;
@@ -42,7 +44,7 @@ function objectOf(judged: JudgedRecord, words: RecordMessages): object {
     verdict,
     operations,
     firstBad,
-    witness: proof && proof.operations.map((one) => witnessed(one, proof)),
+    witness: proof && proof.operations.map((one) => witnessJson(one, proof)),
     explanation: explanation && explanationSentences(words, explanation).join(' '),
     steps,
     ...(judged.assumed && { assumed: judged.assumed.value }),
@@ -60,9 +62,9 @@ function objectOf(judged: JudgedRecord, words: RecordMessages): object {
   };
 }
 
-/** An operation of a proof with the positions of its events; the one to blame says what was fine. */
-function witnessed(
-  operation: ExplainedOperation,
+/** JSON for one witness operation and its event indices. The blamed one also lists the valid results. */
+function witnessJson(
+  operation: ExplainedRecordOperation,
   { operations, blame, fine }: Explanation,
 ): object {
   const { process, f, key, asked, answered, type, at } = operation;
@@ -119,8 +121,8 @@ function summary(judged: readonly JudgedRecord[], words: RecordMessages): string
   return words.judged.all({ ...parts, broken: of('broken') });
 }
 
-/** What could not be read, in one line; null: nothing. */
-export function notRead(
+/** One-line summary of the histories that could not be parsed, or null if there are none. */
+export function parseErrorSummary(
   judged: readonly JudgedRecord[],
   words: RecordMessages,
   cli: CliWords,

@@ -1,22 +1,22 @@
-/** `check`: the verdict on each history of a file, in file order. */
+/** The `check` command: prints a verdict for each history in a file, in file order. */
 import { createReadStream, statSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { DecodedPieces } from '../files/decode.ts';
-import { judgeRecord, verdictOf } from '../records/judge.ts';
-import type { JudgedRecord } from '../records/judge.ts';
-import { MODELS } from '../records/models.ts';
-import { RecordReader } from '../records/reader.ts';
-import type { ReadOptions, ReadRecord, RecordFormat } from '../records/record.ts';
-import { loadJudge } from '../words/load-judge.ts';
-import { loadRecords } from '../words/load-records.ts';
-import { CLI_WORDS } from '../words/cli/index.ts';
-import type { CliWords } from '../words/cli/index.ts';
-import { checkedJson, checkedText, notRead } from './check-text.ts';
+import { StreamingDecoder } from '../scenario-io/decode.ts';
+import { judgeRecord, recordVerdict } from '../history-io/check.ts';
+import type { JudgedRecord } from '../history-io/check.ts';
+import { MODELS } from '../history-io/models.ts';
+import { RecordReader } from '../history-io/reader.ts';
+import type { ReadOptions, ReadRecord, RecordFormat } from '../history-io/record.ts';
+import { loadJudge } from '../i18n/load-judge.ts';
+import { loadRecords } from '../i18n/load-records.ts';
+import { CLI_WORDS } from '../i18n/cli/index.ts';
+import type { CliWords } from '../i18n/cli/index.ts';
+import { checkedJson, checkedText, parseErrorSummary } from './check-text.ts';
 import { choice, languageOf, optionError } from './options.ts';
 import { NPM_RUN, UsageError } from './usage.ts';
-import type { Finding, Invocation } from './usage.ts';
+import type { CommandResult, CommandPrefix } from './usage.ts';
 
-export const checkUsage = (invocation: Invocation): string =>
+export const checkUsage = (invocation: CommandPrefix): string =>
   `${invocation('check')} <file> [--format jsonl|edn|log|auto] ` +
   `[--model ${MODELS.join('|')}|causal|auto] [--init VALUE] [--json] [--lang en|hi-Latn|hi] [--help]`;
 
@@ -25,7 +25,7 @@ const FORMATS = ['auto', 'jsonl', 'edn', 'log'];
 export async function check(
   argv: readonly string[],
   invocation = NPM_RUN,
-): Promise<string | Finding> {
+): Promise<string | CommandResult> {
   const language = languageOf(argv);
   const cli = CLI_WORDS[language];
   const { values, positionals } = parsed(argv, cli);
@@ -52,7 +52,7 @@ export async function check(
   return {
     text: values.json ? checkedJson(judged, words) : checkedText(judged, words, rules),
     code: exitCode(judged),
-    complaint: notRead(judged, words, cli),
+    complaint: parseErrorSummary(judged, words, cli),
   };
 }
 
@@ -75,7 +75,7 @@ function parsed(argv: readonly string[], words: CliWords) {
   }
 }
 
-/** As JSON, where it is some: `600`, `null`, `{"asha": 600}`; else a text. */
+/** Parses `text` as JSON (`600`, `null`, `{"asha": 600}`), falling back to the plain string. */
 function valueOf(text: string): unknown {
   try {
     return JSON.parse(text);
@@ -84,7 +84,7 @@ function valueOf(text: string): unknown {
   }
 }
 
-/** Reads the file piece by piece: only what is being judged is in memory. */
+/** Streams the file's histories, so that only the one being checked is in memory. */
 async function* recordsOf(
   path: string,
   options: ReadOptions,
@@ -94,7 +94,7 @@ async function* recordsOf(
   try {
     const { size } = statSync(path);
     const stream = createReadStream(path, { highWaterMark: 2 ** 20 });
-    const decoder = new DecodedPieces();
+    const decoder = new StreamingDecoder();
     for await (const piece of stream) {
       yield* reader.push(decoder.push(piece as Uint8Array));
       if (size > 0) progress(`${Math.floor((stream.bytesRead / size) * 100)} %`);
@@ -103,7 +103,7 @@ async function* recordsOf(
     progress('');
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    // Without a code it is no error of the file system but one of ours.
+    // An error without a code is a bug, not a file system error.
     if (code === undefined) throw error;
     throw new UsageError(
       code === 'ENOENT'
@@ -114,14 +114,14 @@ async function* recordsOf(
   yield* reader.end();
 }
 
-/** Of the file, on stderr, and only where somebody may be looking. */
+/** Shows progress on stderr if it is a terminal. */
 function progress(text: string): void {
   if (process.stderr.isTTY) process.stderr.write(`\r\u001b[K${text}`);
 }
 
-/** 2: something could not be read. 1: something is violated. 3: something is unknown. */
+/** 2 if any history is unreadable, else 1 if any is violated, else 3 if any is unknown, else 0. */
 function exitCode(judged: readonly JudgedRecord[]): number {
-  const found = new Set(judged.map(verdictOf));
+  const found = new Set(judged.map(recordVerdict));
   if (found.has('broken')) return 2;
   if (found.has('violated')) return 1;
   return found.has('unknown') ? 3 : 0;

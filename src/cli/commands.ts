@@ -1,5 +1,5 @@
-/** The commands that both the repository and the installed package have, and how one is run. */
-import { CLI_WORDS } from '../words/cli/index.ts';
+/** Commands shared by the repository's CLI and the installed package, and their dispatcher. */
+import { CLI_WORDS } from '../i18n/cli/index.ts';
 import { check, checkUsage } from './check.ts';
 import { languageOf, simulateUsage } from './options.ts';
 import { scenarioJsonSchema } from './schema.ts';
@@ -8,20 +8,23 @@ import { simulate } from './simulate.ts';
 import { swarm, swarmUsage } from './swarm.ts';
 import { systems, systemsUsage } from './systems.ts';
 import { UsageError } from './usage.ts';
-import type { Finding, Invocation } from './usage.ts';
+import type { CommandResult, CommandPrefix } from './usage.ts';
 
-export interface Command {
-  readonly usage: (invocation: Invocation) => string;
+export interface CliCommand {
+  readonly usage: (invocation: CommandPrefix) => string;
   /** Resolves to the text for stdout; rejects with a `UsageError` for bad input. */
-  readonly run: (argv: readonly string[], invocation: Invocation) => Promise<string | Finding>;
+  readonly run: (
+    argv: readonly string[],
+    invocation: CommandPrefix,
+  ) => Promise<string | CommandResult>;
 }
 
 export const isHelp = (word: string): boolean => word === '--help' || word === '-h';
 
-const schemaUsage = (invocation: Invocation): string =>
+const schemaUsage = (invocation: CommandPrefix): string =>
   `${invocation('schema')} [--system] [--help]`;
 
-export const COMMANDS = {
+export const CLI_COMMANDS = {
   simulate: { usage: simulateUsage, run: simulate },
   check: { usage: checkUsage, run: check },
   swarm: { usage: swarmUsage, run: swarm },
@@ -33,9 +36,9 @@ export const COMMANDS = {
       return Promise.resolve(argv.includes('--system') ? systemJsonSchema() : scenarioJsonSchema());
     },
   },
-} satisfies Record<string, Command>;
+} satisfies Record<string, CliCommand>;
 
-/** A reader that closes the pipe early (`| head`) is no error. */
+/** Exits quietly when the reader closes the pipe early (`| head`). */
 export function exitOnClosedPipe(): void {
   process.stdout.on('error', (error: NodeJS.ErrnoException) => {
     if (error.code !== 'EPIPE') throw error;
@@ -44,13 +47,13 @@ export function exitOnClosedPipe(): void {
 }
 
 /**
- * Runs the command that `argv` begins with; only its result goes to stdout. Resolves to the exit code: 0,
- * 2 for bad input, or the command's own. Anything thrown is a bug of ours.
+ * Runs the command named by the first argument; only its result goes to stdout. Resolves to the exit code: 0, 2
+ * for bad input, or the command's own code. Any exception is a bug.
  */
 export async function runCommand(
-  commands: Readonly<Record<string, Command>>,
+  commands: Readonly<Record<string, CliCommand>>,
   [name = '', ...rest]: readonly string[],
-  invocation: Invocation,
+  invocation: CommandPrefix,
 ): Promise<number> {
   try {
     const command = Object.hasOwn(commands, name) ? commands[name] : undefined;

@@ -1,16 +1,16 @@
-/** A run's findings for people: rows of the report, and warnings. */
-import type { CliWords } from '../words/cli/index.ts';
-import { count, exactSeconds, rupees } from '../words/format.ts';
+/** Formats a run's findings as report rows and warnings. */
+import type { CliWords } from '../i18n/cli/index.ts';
+import { count, exactSeconds, rupees } from '../i18n/format.ts';
 import type { Findings } from './findings.ts';
-import type { Report } from './report.ts';
+import type { RunReport } from './report.ts';
 import { forTerminal } from './usage.ts';
 
 type Row = [name: string, text: string];
 
-/** Items of a list that are named one by one; `--json` has all. */
+/** Maximum number of list items printed as text. `--json` prints all. */
 const MOST_NAMED = 10;
 
-export function firstOf(
+export function truncatedList(
   items: readonly string[],
   { findings }: CliWords,
   most = MOST_NAMED,
@@ -42,7 +42,7 @@ function moneyRows({ money }: Findings, words: CliWords): Row[] {
   const rows: Row[] = [[say.money, `${verdict}; ${sums.join(', ')}`]];
   return spent.length === 0
     ? rows
-    : [...rows, [say.saga, `${say.noIsolation}: ${firstOf(spent, words)}`]];
+    : [...rows, [say.saga, `${say.noIsolation}: ${truncatedList(spent, words)}`]];
 }
 
 function invariantRows({ invariants }: Findings, { findings: say }: CliWords): Row[] {
@@ -53,25 +53,25 @@ function invariantRows({ invariants }: Findings, { findings: say }: CliWords): R
   return [[say.invariants, breached.length === 0 ? say.noBreach : breached.join('; ')]];
 }
 
-function leaderRows({ metrics }: Report, { findings: say }: CliWords): Row[] {
+function leaderRows({ metrics }: RunReport, { findings: say }: CliWords): Row[] {
   const { 'raft.leaderChanges': changes, 'raft.leaderlessMs': without = 0 } = metrics;
   if (changes === undefined) return [];
   return [[say.leader, say.leaderIs({ changes: count(changes), ms: count(Math.round(without)) })]];
 }
 
-export const findingRows = (report: Report, words: CliWords): Row[] => [
+export const findingRows = (report: RunReport, words: CliWords): Row[] => [
   ...moneyRows(report, words),
   ...invariantRows(report, words),
   ...leaderRows(report, words),
 ];
 
-/** What still differs from the originals in a run as shipped. */
+/** Rows for the upstream behaviours that an `--as-shipped` run does not reproduce. */
 export function differenceRows({ notAsShipped = [] }: Findings, { findings }: CliWords): Row[] {
   const known: Readonly<Record<string, string>> = findings.differences;
   return notAsShipped.map((id) => [findings.differs, known[id] ?? id]);
 }
 
-/** What the run left undone, which its numbers alone would hide. */
+/** Warnings about skipped requests and full keys, which the run's metrics would not reveal. */
 export function findingWarnings(
   { skipped = [], fullKeys = [] }: Pick<Findings, 'skipped' | 'fullKeys'>,
   words: CliWords,
@@ -89,8 +89,8 @@ export function findingWarnings(
   );
   return [
     ...(requests.length > 0
-      ? [say.skipped({ n: count(requests.length), requests: firstOf(requests, words) })]
+      ? [say.skipped({ n: count(requests.length), requests: truncatedList(requests, words) })]
       : []),
-    ...(keys.length > 0 ? [say.full({ keys: firstOf(keys, words) })] : []),
+    ...(keys.length > 0 ? [say.full({ keys: truncatedList(keys, words) })] : []),
   ];
 }

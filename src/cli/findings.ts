@@ -1,8 +1,8 @@
-/** What a run did that its headline numbers do not show: money, leaders, failures by reason, requests left out. */
+/** Run results beyond the headline metrics: money, leadership, failure reasons, skipped requests. */
 import {
   Audit,
-  Leadership,
-  ORIGINALS,
+  LeadershipMeter,
+  UPSTREAM_DEFAULTS,
   hasAccounts,
   invariantsOf,
   isAsShipped,
@@ -13,14 +13,14 @@ import type {
   Measures,
   Simulation,
   SpentCredit,
-  Watching,
+  SimulationOptions,
 } from '../engine/index.ts';
 
 export interface Findings {
   readonly invariants: readonly InvariantResult[];
-  /** Operations that were not ok, by their reason. */
+  /** Number of unsuccessful operations, by reason. */
   readonly reasons: Readonly<Record<string, number>>;
-  /** Rupees, where there are accounts. `made` is below 0 if some are gone. */
+  /** Money audit in rupees, if the scenario has accounts. `made` is negative if money was lost. */
   readonly money?: {
     readonly atFirst: number;
     readonly onAccounts: number;
@@ -29,18 +29,18 @@ export interface Findings {
     readonly made: number;
     readonly spentCredits: readonly SpentCredit[];
   };
-  /** Requests that were never sent, since their client was still waiting for another. */
+  /** Requests that were never sent because their client was still waiting for a reply. */
   readonly skipped?: readonly SkippedRequest[];
-  /** Keys that reached their size limit, with the changes that failed for it. */
+  /** Keys that reached their size limit, with the number of writes that failed as a result. */
   readonly fullKeys?: readonly FullKey[];
-  /** As shipped: the originals' behaviours that no setting reproduces, by their names in `originals.ts`. */
+  /** With `--as-shipped`: ids of upstream behaviours that no setting reproduces (`upstream-defaults.ts`). */
   readonly notAsShipped?: readonly string[];
 }
 
 export interface SkippedRequest {
   readonly client: string;
   readonly atMs: number;
-  /** As a scenario names it: `check`, `pay`, `add`, `set`, or an act such as `pay-to`. */
+  /** The request's name in the scenario: `check`, `pay`, `add`, `set`, or an action such as `pay-to`. */
   readonly request: string;
   readonly key: string;
 }
@@ -52,14 +52,17 @@ export interface FullKey {
   readonly failed: number;
 }
 
-/** Observes one run. */
-export class Inspection {
+/** Observes one run to collect its findings and leadership metrics. */
+export class FindingsCollector {
   private audit: Audit | null = null;
-  private leadership: Leadership | null = null;
+  private leadership: LeadershipMeter | null = null;
 
-  readonly observers: NonNullable<Watching['observers']> = (replicas, { scenario, world }) => {
+  readonly observers: NonNullable<SimulationOptions['observers']> = (
+    replicas,
+    { scenario, world },
+  ) => {
     this.audit = hasAccounts(scenario) ? new Audit(scenario, replicas) : null;
-    this.leadership = new Leadership(world, replicas);
+    this.leadership = new LeadershipMeter(world, replicas);
     return this.audit ? [this.audit, this.leadership] : [this.leadership];
   };
 
@@ -69,12 +72,12 @@ export class Inspection {
       invariants: invariantsOf(simulation, measures, this.audit),
       reasons: reasonsOf(simulation),
       ...('made' in money && { money }),
-      ...undoneIn(simulation),
+      ...droppedRequestsIn(simulation),
       ...(isAsShipped(simulation.run) && { notAsShipped: notReproduced(simulation) }),
     };
   }
 
-  /** Of all services with a log together, and where there are several also of each. */
+  /** Leadership metrics over all Raft services, and per service if there are several. */
   metrics({ now }: Simulation): Record<string, number> {
     const all = this.leadership?.until(now) ?? [];
     const named = (prefix: string, some: typeof all): [string, number][] => [
@@ -92,9 +95,9 @@ export class Inspection {
   }
 }
 
-export type Undone = Pick<Findings, 'skipped' | 'fullKeys'>;
+export type DroppedRequests = Pick<Findings, 'skipped' | 'fullKeys'>;
 
-export function undoneIn(simulation: Simulation): Undone {
+export function droppedRequestsIn(simulation: Simulation): DroppedRequests {
   const [skipped, fullKeys] = [skippedOf(simulation), fullKeysOf(simulation)];
   return { ...(skipped.length > 0 && { skipped }), ...(fullKeys.length > 0 && { fullKeys }) };
 }
@@ -125,7 +128,7 @@ function fullKeysOf({ history }: Simulation): readonly FullKey[] {
 
 function notReproduced({ scenario }: Simulation): readonly string[] {
   const used: readonly string[] = Object.values(scenario.services).map(({ mode }) => mode);
-  const left = ORIGINALS.filter(
+  const left = UPSTREAM_DEFAULTS.filter(
     ({ modes, sets }) => sets === null && modes.some((mode) => used.includes(mode)),
   );
   return [...new Set(left.map(({ id }) => id))];

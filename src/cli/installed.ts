@@ -1,19 +1,19 @@
 #!/usr/bin/env node
-/** The command `cap-local` of the installed package. It is bundled into dist-cli/, beside dist/. */
+/** Entry point of the installed `cap-local` command. Bundled into dist-cli/, next to dist/. */
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { isMainThread } from 'node:worker_threads';
-import { CLI_WORDS } from '../words/cli/index.ts';
-import { COMMANDS, exitOnClosedPipe, isHelp, runCommand } from './commands.ts';
+import { CLI_WORDS } from '../i18n/cli/index.ts';
+import { CLI_COMMANDS, exitOnClosedPipe, isHelp, runCommand } from './commands.ts';
 import { languageOf } from './options.ts';
 import { serveCommand } from './serve.ts';
-import type { Invocation } from './usage.ts';
+import type { CommandPrefix } from './usage.ts';
 
 const inPackage = (path: string): string => fileURLToPath(new URL(`../${path}`, import.meta.url));
 
 const program = process.env['npm_command'] === 'exec' ? 'npx cap-local' : 'cap-local';
-const invocation: Invocation = (name) => (name === 'serve' ? program : `${program} ${name}`);
-const commands = { serve: serveCommand(inPackage('dist')), ...COMMANDS };
+const invocation: CommandPrefix = (name) => (name === 'serve' ? program : `${program} ${name}`);
+const commands = { serve: serveCommand(inPackage('dist')), ...CLI_COMMANDS };
 
 function help(argv: readonly string[]): string {
   const purposes = CLI_WORDS[languageOf(argv)].commands;
@@ -27,7 +27,7 @@ function version(): string {
   return `${(manifest as { version: string }).version}\n`;
 }
 
-/** Resolves to the exit code; a server keeps the process alive after that. */
+/** Resolves to the exit code. If a server was started, it keeps the process alive. */
 async function main(argv: readonly string[]): Promise<number> {
   exitOnClosedPipe();
   const [first = '-'] = argv;
@@ -38,5 +38,5 @@ async function main(argv: readonly string[]): Promise<number> {
   return 0;
 }
 
-// This bundle is also the file of the worker threads that `--runs` starts.
+// The worker threads of `--runs` load this bundle too and must not run `main`.
 if (isMainThread) process.exitCode = await main(process.argv.slice(2));

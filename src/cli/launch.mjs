@@ -1,7 +1,6 @@
 /**
- * Starts a command of the command line. Builds it first when its sources changed since the last
- * time, into node_modules/.cache, under a name made from their content: two that start at once
- * build the same file and the last rename wins. Prints nothing of its own.
+ * Launches the CLI, first rebuilding it into node_modules/.cache if its sources changed. The bundle is named by a
+ * hash of the sources, so concurrent launches build the same file and the last rename wins. Prints nothing itself.
  */
 import { createHash } from 'node:crypto';
 import { mkdirSync, mkdtempSync, readFileSync, readdirSync, renameSync, rmSync } from 'node:fs';
@@ -11,8 +10,8 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 
 const root = dirname(dirname(dirname(fileURLToPath(import.meta.url))));
 const cache = join(root, 'node_modules', '.cache', 'cap-local');
-/** What the command line is made of; the rest of src never reaches it. */
-const FOLDERS = ['engine', 'files', 'records', 'share', 'words', 'worker', 'cli'];
+/** The folders of src/ that the CLI imports from. Changes elsewhere do not trigger a rebuild. */
+const FOLDERS = ['engine', 'scenario-io', 'history-io', 'share', 'i18n', 'worker', 'cli'];
 const OTHERS = [
   'package-lock.json',
   'test/find-browsers.mjs',

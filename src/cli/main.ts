@@ -1,14 +1,14 @@
-/** The command line in the repository, started by launch.mjs. Only here is there `bench`. */
+/** CLI entry point in the repository, started by launch.mjs. Adds the `bench` command. */
 import { BENCH_USAGE, bench } from './bench/index.ts';
-import { COMMANDS, exitOnClosedPipe, isHelp, runCommand } from './commands.ts';
-import type { Command } from './commands.ts';
+import { CLI_COMMANDS, exitOnClosedPipe, isHelp, runCommand } from './commands.ts';
+import type { CliCommand } from './commands.ts';
 import { NPM_RUN } from './usage.ts';
 
 /** Resolves to the exit code. */
 export async function main(argv: readonly string[], root: string): Promise<number> {
   exitOnClosedPipe();
-  const commands: Record<string, Command> = {
-    ...COMMANDS,
+  const commands: Record<string, CliCommand> = {
+    ...CLI_COMMANDS,
     bench: { usage: () => BENCH_USAGE, run: (options) => bench(options, root) },
   };
   if (!isHelp(argv[0] ?? '')) return runCommand(commands, argv, NPM_RUN);

@@ -1,22 +1,22 @@
-/** The addresses at which a listening server can be opened. */
+/** Computes the URLs at which a listening server can be reached. */
 import type { AddressInfo } from 'node:net';
 import type { NetworkInterfaceInfo } from 'node:os';
 
-/** As `os.networkInterfaces()` gives them. */
+/** The result of `os.networkInterfaces()`. */
 export type Interfaces = NodeJS.Dict<readonly NetworkInterfaceInfo[]>;
 
 export interface NetworkAddress {
   readonly url: string;
-  /** Of the interface, such as `wlan0`. */
+  /** The interface name, such as `wlan0`. */
   readonly name: string;
 }
 
-/** Containers, virtual machines and VPNs: a phone in the same room is seldom on their networks. */
+/** Interfaces of containers, VMs and VPNs, which a nearby phone is unlikely to reach. */
 const VIRTUAL =
   /^(docker|br-|veth|virbr|podman|cni|lxc|lxd|bridge|vmnet|vmware|vbox|virtualbox|u?tun|tap|wg|tailscale|zt|zerotier)/i;
 /** IPv6 link-local addresses need a zone, which browsers do not accept. */
 const LINK_LOCAL = /^fe[89ab].:/i;
-/** What an interface gives itself when no router answers. */
+/** IPv4 addresses that an interface assigns itself when DHCP fails. */
 const SELF_ASSIGNED = /^169\.254\./;
 
 export const listensEverywhere = ({ address }: AddressInfo): boolean =>
@@ -28,11 +28,11 @@ export const isLoopback = ({ address }: AddressInfo): boolean =>
 const urlOf = (address: string, port: number): string =>
   `http://${address.includes(':') ? `[${address}]` : address}:${port}/`;
 
-/** For this computer. Browsers do not open the addresses that stand for all interfaces. */
+/** The URL for this computer. Wildcard addresses, which browsers refuse, become 127.0.0.1. */
 export const ownUrl = (bound: AddressInfo): string =>
   urlOf(listensEverywhere(bound) ? '127.0.0.1' : bound.address, bound.port);
 
-/** For other devices, the likeliest first; none unless the server listens on all interfaces. */
+/** URLs for other devices, most likely first. Empty unless the server listens on all interfaces. */
 export function networkAddresses(bound: AddressInfo, interfaces: Interfaces): NetworkAddress[] {
   if (!listensEverywhere(bound)) return [];
   return Object.entries(interfaces)

@@ -1,53 +1,53 @@
-/** The options of `simulate`, checked one by one before anything runs. */
+/** Parses and validates the options of `simulate`. */
 import { parseArgs } from 'node:util';
 import { MODES, matcher, microsOf } from '../engine/index.ts';
 import type { Micros, Mode, Run } from '../engine/index.ts';
-import { LANGUAGES } from '../share/link.ts';
+import { LINK_LANGUAGES } from '../share/link.ts';
 import type { LinkLanguage } from '../share/link.ts';
-import { CLI_WORDS } from '../words/cli/index.ts';
-import type { CliWords } from '../words/cli/index.ts';
+import { CLI_WORDS } from '../i18n/cli/index.ts';
+import type { CliWords } from '../i18n/cli/index.ts';
 import { NPM_RUN, UsageError } from './usage.ts';
-import type { Invocation } from './usage.ts';
+import type { CommandPrefix } from './usage.ts';
 
 export interface SimulateOptions {
   /** A built-in scenario's name, a file, a link or a bare fragment; null with --list or --help. */
   readonly what: string | null;
   readonly mode: Mode | null;
-  /** One of the scenario's own; null: none is chosen here. */
+  /** Name of one of the scenario's strategies; null if none was given. */
   readonly strategy: string | null;
   readonly settings: Run['settings'];
-  /** The originals' defaults in the place of ours. */
+  /** Use the upstream systems' default settings instead of this project's. */
   readonly asShipped: boolean;
   readonly seed: number | null;
   readonly until: Micros | null;
   readonly runs: number | null;
-  /** A batch that measures these and nothing else; null: everything. */
+  /** Names of the only readings that a batch measures. Null means everything. */
   readonly readings: readonly string[] | null;
   readonly history: string | null;
-  /** In EDN, payments as updates, which only our own `check` knows. */
+  /** Export payments to EDN as `update` operations, which only this project's `check` understands. */
   readonly updates: boolean;
   readonly trace: string | null;
-  /** The scenario as a file, instead of a run. */
+  /** Print the scenario file instead of running it. */
   readonly printScenario: boolean;
   readonly list: boolean;
-  /** How to call it, instead of a run. */
+  /** Print the usage instead of running. */
   readonly help: boolean;
   readonly json: boolean;
   readonly language: LinkLanguage;
 }
 
-export const simulateUsage = (invocation: Invocation): string =>
+export const simulateUsage = (invocation: CommandPrefix): string =>
   `${invocation('simulate')} <name | file.json | link> [--mode cp|ap|tunable] [--strategy NAME] [--as-shipped] [--set path=value]... ` +
   '[--seed N] [--until 60s] [--runs N] [--readings NAME,...] [--history out.jsonl|out.edn] [--updates] [--trace out.json] [--print-scenario] [--list] [--json] [--lang en|hi-Latn|hi] [--help]';
 
 const RUNS_MAX = 100_000;
 const UNTIL_MAX: Micros = 86_400_000_000;
 
-/** The language the command line was asked to speak, even when all else of it is wrong. */
+/** Finds `--lang` without parsing the other arguments, so that their errors can be translated. */
 export function languageOf(argv: readonly string[]): LinkLanguage {
   const at = argv.findIndex((word) => word === '--lang' || word.startsWith('--lang='));
   const named = argv[at] === '--lang' ? argv[at + 1] : argv[at]?.slice('--lang='.length);
-  return matcher(LANGUAGES)(named ?? '') ?? 'en';
+  return matcher(LINK_LANGUAGES)(named ?? '') ?? 'en';
 }
 
 export function simulateOptions(argv: readonly string[], invocation = NPM_RUN): SimulateOptions {
@@ -62,7 +62,7 @@ export function simulateOptions(argv: readonly string[], invocation = NPM_RUN): 
   }
   const readings = values.readings?.flatMap((list) => list.trim().split(/\s*,\s*/)) ?? null;
   const asked = values.runs ?? (readings ? '1' : null);
-  const runs = asked === null ? null : whole(words, '--runs', asked, 1, RUNS_MAX);
+  const runs = asked === null ? null : integerOption(words, '--runs', asked, 1, RUNS_MAX);
   if (runs !== null && (values.history ?? values.trace) !== undefined) {
     throw new UsageError(usage.recordsOneRun);
   }
@@ -80,7 +80,7 @@ export function simulateOptions(argv: readonly string[], invocation = NPM_RUN): 
     seed:
       values.seed === undefined
         ? null
-        : whole(words, '--seed', values.seed, 0, Number.MAX_SAFE_INTEGER),
+        : integerOption(words, '--seed', values.seed, 0, Number.MAX_SAFE_INTEGER),
     until: values.until === undefined ? null : until(words, values.until),
     runs,
     readings,
@@ -91,14 +91,14 @@ export function simulateOptions(argv: readonly string[], invocation = NPM_RUN): 
     list: values.list ?? false,
     help: values.help ?? false,
     json: values.json ?? false,
-    language: choice(words, '--lang', values.lang ?? 'en', LANGUAGES) as LinkLanguage,
+    language: choice(words, '--lang', values.lang ?? 'en', LINK_LANGUAGES) as LinkLanguage,
   };
 }
 
 function parsed(argv: readonly string[], words: CliWords) {
   try {
     return parseArgs({
-      args: joined(argv),
+      args: joinNegativeValues(argv),
       allowPositionals: true,
       options: {
         mode: { type: 'string' },
@@ -124,8 +124,8 @@ function parsed(argv: readonly string[], words: CliWords) {
   }
 }
 
-/** `--seed -1` is a bad number, which can be said, and not an option called 1. */
-export function joined(argv: readonly string[]): string[] {
+/** Rewrites `--seed -1` as `--seed=-1`, so it is reported as a bad number, not an unknown option. */
+export function joinNegativeValues(argv: readonly string[]): string[] {
   const words: string[] = [];
   for (const word of argv) {
     const before = words.at(-1) ?? '';
@@ -136,20 +136,20 @@ export function joined(argv: readonly string[]): string[] {
   return words;
 }
 
-/** What the parser found wrong with an option, in our words. */
+/** Converts a `parseArgs` error into a translated `UsageError`. */
 export function optionError(error: unknown, { usage }: CliWords): UsageError {
   const { code, message } = error as { readonly code?: string; readonly message: string };
   const option = /--?[^\s<'"=]+/.exec(message)?.[0] ?? message;
   if (code === 'ERR_PARSE_ARGS_UNKNOWN_OPTION')
     return new UsageError(usage.unknownOption({ option }));
   if (code !== 'ERR_PARSE_ARGS_INVALID_OPTION_VALUE') return new UsageError(message.split('\n')[0]);
-  const told = message.includes('does not take an argument')
+  const describe = message.includes('does not take an argument')
     ? usage.wantsNoValue
     : usage.wantsValue;
-  return new UsageError(told({ option }));
+  return new UsageError(describe({ option }));
 }
 
-/** One of several words, as an option's value in any letter case; returns its own spelling. */
+/** Matches an option's value against `allowed`, ignoring case, and returns the canonical spelling. */
 export function choice(
   words: CliWords,
   option: string,
@@ -162,8 +162,8 @@ export function choice(
   throw new UsageError(words.usage.oneOf({ option, allowed: list, given: value }));
 }
 
-/** A whole number within limits, as an option's value. */
-export function whole(
+/** Parses an option's value as an integer between `min` and `max`. */
+export function integerOption(
   words: CliWords,
   option: string,
   text: string,
@@ -182,7 +182,7 @@ function until(words: CliWords, text: string): Micros {
   throw new UsageError(words.usage.until({ given: text }));
 }
 
-/** `path=value`: true, false, a number, else a text; the scenario knows which of them are times. */
+/** Parses `path=value` with a boolean, number or string value. The scenario parses time strings later. */
 function setting(words: CliWords, text: string): Run['settings'][number] {
   const at = text.indexOf('=');
   if (at <= 0) throw new UsageError(words.usage.setting({ given: text }));
@@ -192,7 +192,7 @@ function setting(words: CliWords, text: string): Run['settings'][number] {
 function scalar(text: string): string | number | boolean {
   if (text === 'true' || text === 'false') return text === 'true';
   if (/^-?\d+(\.\d+)?(e-?\d+)?$/i.test(text)) return Number(text);
-  // A third of a millisecond, as scripts work it out, is rounded; in a file somebody wrote it.
+  // Round to whole microseconds: scripts compute times such as 1/3 ms. Scenario files are not rounded.
   const micros = microsOf(text);
   return micros === null || Number.isInteger(micros) ? text : `${Math.round(micros)} us`;
 }

@@ -1,4 +1,4 @@
-/** An HTTP server for the built page, with the content types, caching and policy of `npm start`. */
+/** HTTP server for the built page, with the same content types, caching and CSP as `npm start`. */
 import { createHash } from 'node:crypto';
 import { readFileSync, readdirSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -29,7 +29,7 @@ interface Representation {
   readonly headers: OutgoingHttpHeaders & { readonly ETag: string };
 }
 
-/** A file, with or without gzip: the one coding that browsers also accept over plain HTTP. */
+/** Returns a file gzipped or plain. Gzip is the only coding that browsers accept over plain HTTP. */
 type Served = (gzip: boolean) => Representation;
 
 function served(path: string, body: Buffer): Served {
@@ -50,7 +50,7 @@ function served(path: string, body: Buffer): Served {
       : { body, headers: { ...headers, ETag: `"${hash}"` } };
 }
 
-/** By RFC 9110, 12.5.3: named or covered by `*`, and not ruled out with `q=0`. */
+/** True if Accept-Encoding lists gzip or `*` without `q=0` (RFC 9110, 12.5.3). */
 function acceptsGzip(header = ''): boolean {
   const codings = header.toLowerCase().replaceAll(/\s/g, '').split(',');
   const named = (name: string) => codings.find((coding) => coding.split(';')[0] === name);
@@ -58,7 +58,7 @@ function acceptsGzip(header = ''): boolean {
   return coding !== undefined && !/;q=0(\.0*)?$/.test(coding);
 }
 
-/** The regular files below a folder, by the path of their URL. */
+/** Reads all regular files under `folder`, keyed by URL path. */
 function filesOf(folder: string): Map<string, Served> {
   const files = new Map<string, Served>();
   for (const entry of readdirSync(folder, { recursive: true, withFileTypes: true })) {
@@ -71,9 +71,9 @@ function filesOf(folder: string): Map<string, Served> {
 }
 
 /**
- * Reads the whole folder (a few MB) at once and answers from memory. No request reaches the file system, so
- * none can name a file outside the folder. `network` gives the page's addresses for other devices. The
- * server is not listening yet.
+ * Creates a server (not yet listening) that preloads the whole folder, a few MB, and serves from memory. Requests
+ * never touch the file system, which rules out path traversal. `network` returns the page's URLs for other
+ * devices.
  */
 export function pageServer(folder: string, network: () => readonly string[]): Server {
   const files = filesOf(folder);

@@ -1,6 +1,6 @@
 /**
- * Builds what the package ships: the page into dist/ and the command `cap-local` into dist-cli/.
- * It is the script `prepare`, because an installation from a git URL does not run `prepack`.
+ * Builds the package: the page into dist/ and the `cap-local` command into dist-cli/. Runs as npm's `prepare`
+ * script, because installing from a git URL does not run `prepack`.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, lstatSync, mkdirSync, realpathSync, unlinkSync } from 'node:fs';
@@ -10,13 +10,12 @@ import { fileURLToPath } from 'node:url';
 const root = realpathSync(fileURLToPath(new URL('../../', import.meta.url)));
 const { env } = process;
 const isGlobal = env.npm_config_global === 'true' || env.npm_config_location === 'global';
-/** The temporary folder into which npm clones a git URL. */
+/** True if running in the temporary folder into which npm clones a git URL. */
 const isNpmClone = basename(root).startsWith('git-clone');
 
 /**
- * npm also runs `prepare` after installing this repository's own dependencies, where every script builds
- * what it needs by itself. For a git URL it runs twice: once like that, in its clone, and once for the
- * project that asked.
+ * True if npm runs `prepare` after installing this repository's own dependencies, where no build is needed. For a
+ * git URL it runs twice: once that way in npm's clone, then for the installing project.
  */
 const isInstallingOwnDependencies = () =>
   ['ci', 'install'].includes(env.npm_command) &&
@@ -25,7 +24,10 @@ const isInstallingOwnDependencies = () =>
   existsSync(env.npm_config_local_prefix) &&
   realpathSync(env.npm_config_local_prefix) === root;
 
-/** `npm install -g git+URL` passes `-g` on to the installation in its clone, which then gets none (npm/cli#8440). */
+/**
+ * Installs the build tools. `npm install -g git+URL` passes `-g` on to the install in its clone, which leaves the
+ * clone without dependencies (npm/cli#8440).
+ */
 function installDependencies() {
   const options = ['--global=false', '--location=project', '--include=dev', '--ignore-scripts'];
   const command = [env.npm_execpath, 'ci', '--prefix', root, '--no-audit', ...options];
@@ -36,8 +38,8 @@ function installDependencies() {
 }
 
 /**
- * That same `-g` links the clone into the global folder. npm would unpack the package through the link and
- * then delete the clone, leaving nothing installed (npm/cli#3692). This puts back the empty folder it expects.
+ * `npm install -g git+URL` symlinks its clone into the global folder, unpacks the package through the link and
+ * deletes the clone, leaving nothing installed (npm/cli#3692). Replaces the link with an empty folder.
  */
 function unlinkClone() {
   const lib = process.platform === 'win32' ? '' : 'lib';

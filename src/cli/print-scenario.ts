@@ -1,9 +1,9 @@
-/** `simulate --print-scenario`: a run as a scenario file that needs no options to give the same run. */
+/** `simulate --print-scenario`: writes a scenario file that reproduces the run without any options. */
 import { LIMITS, modeOf, parseScenario, strategyOf, writtenScenario } from '../engine/index.ts';
 import type { Run, Scenario } from '../engine/index.ts';
 import { simulateRun } from './report.ts';
 
-/** `run` resolves. Its interventions join the timeline. */
+/** Serialises the run's scenario, with its interventions merged into the timeline. `run` must be valid. */
 export function scenarioText(run: Run): string {
   const written = writtenScenario(run);
   if (!written.ok) throw new Error(`the run does not resolve: ${written.problem.path}`);
@@ -11,15 +11,18 @@ export function scenarioText(run: Run): string {
     (a, b) => a.at - b.at,
   );
   const scenario = withPromisesOf(run, { ...written.value, timeline });
-  // Strategies are changes to the original: on top of another, or of settings, they may not fit.
+  // Strategies patch the original scenario and may be invalid on top of another strategy or of settings.
   const keepsStrategies = strategyOf(run) === null && parseScenario(scenario).ok;
   const file = keepsStrategies ? scenario : withoutStrategies(scenario);
   const indented = `${JSON.stringify(file, null, 2)}\n`;
-  // It must stay short enough to be read again.
+  // Drop the indentation if the file would exceed the size limit for loading.
   return indented.length <= LIMITS.text ? indented : `${JSON.stringify(file)}\n`;
 }
 
-/** A strategy or a setting can give or end a promise. In the file only its mode is left to say so. */
+/**
+ * Updates each invariant's `promisedIn` for the run's mode. A strategy or setting can change whether an invariant
+ * is promised, and the printed file keeps only the mode.
+ */
 function withPromisesOf(run: Run, scenario: Scenario): Scenario {
   if (!scenario.invariants) return scenario;
   const mode = modeOf(scenario);
@@ -28,7 +31,7 @@ function withPromisesOf(run: Run, scenario: Scenario): Scenario {
     ...invariant,
     promisedIn: atStart[i]!.promised
       ? [...new Set([...promisedIn, mode])]
-      : promisedIn.filter((rule) => rule !== mode),
+      : promisedIn.filter((name) => name !== mode),
   }));
   return { ...scenario, invariants };
 }
@@ -36,7 +39,7 @@ function withPromisesOf(run: Run, scenario: Scenario): Scenario {
 function withoutStrategies({ strategies = {}, ...scenario }: Scenario): Scenario {
   const invariants = scenario.invariants?.map((invariant) => ({
     ...invariant,
-    promisedIn: invariant.promisedIn.filter((rule) => !Object.hasOwn(strategies, rule)),
+    promisedIn: invariant.promisedIn.filter((name) => !Object.hasOwn(strategies, name)),
   }));
   return { ...scenario, ...(invariants && { invariants }) };
 }

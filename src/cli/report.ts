@@ -1,17 +1,17 @@
-/** One run, simulated to its end, as the object that `simulate --json` prints. */
+/** Simulates one run and builds the report that `simulate --json` prints. */
 import {
-  copiesOf,
+  convergenceStatusOf,
   createSimulation,
   firstElection,
   isAsShipped,
   isRegisterAt,
-  keptAsShipped,
+  asShippedExceptions,
   latencies,
   latestPartition,
   modeOf,
   namedPeriods,
   overall,
-  quantile,
+  nearestRankQuantile,
   readBack,
   worstPlace,
 } from '../engine/index.ts';
@@ -27,12 +27,12 @@ import type {
 } from '../engine/index.ts';
 import { valuesOf } from '../engine/internal.ts';
 import type { Readings } from '../engine/internal.ts';
-import type { ChromeTrace } from '../records/chrome-trace.ts';
+import type { ChromeTrace } from '../history-io/chrome-trace.ts';
 import { encodeLink } from '../share/link.ts';
-import { Inspection } from './findings.ts';
+import { FindingsCollector } from './findings.ts';
 import type { Findings } from './findings.ts';
 
-export interface Report extends Findings {
+export interface RunReport extends Findings {
   readonly scenario: string;
   readonly mode: Mode;
   readonly seed: number;
@@ -46,45 +46,45 @@ export interface Report extends Findings {
     readonly overall: number | null;
     readonly worstPlace: number | null;
     readonly worstPlaceName: string | null;
-    /** By site id; null where nothing was asked. */
+    /** Availability by site id; null for sites without completed requests. */
     readonly byPlace: Readonly<Record<string, number | null>>;
-    /** By name of a side of the latest partition, over the time it lasted; empty if there was none. */
+    /** Availability of each side during the latest partition, by name. Empty if there was no partition. */
     readonly bySide: Readonly<Record<string, number | null>>;
-    /** That partition, with the counts behind `bySide`; `untilMs` is null while it lasts. */
+    /** The latest partition, with the counts behind `bySide`. `untilMs` is null while it lasts. */
     readonly partition: {
       readonly sinceMs: number;
       readonly untilMs: number | null;
       readonly requests: Readonly<Record<string, Availability>>;
-      /** By site id, the requests made since it ended. */
+      /** Requests made since the partition healed, by site id. */
       readonly requestsAfter: Readonly<Record<string, Availability>> | null;
     } | null;
   };
   readonly consistency: {
-    /** Of the keys that are registers; `ok` says nothing of the others. */
+    /** Verdict for register keys only; `ok` says nothing about other keys. */
     readonly linearizable: Measures['verdict'];
-    /** Those others, CRDTs and payments, as `service/key`; absent where no client used one. */
+    /** Keys not checked for linearizability (CRDTs, payments), as `service/key`. Absent if none was used. */
     readonly unchecked?: { readonly operations: number; readonly keys: readonly string[] };
     readonly violated: 0 | 1;
     readonly violations: number;
     readonly violationsByCause: Readonly<Record<CauseKind, number>>;
     readonly staleReads: number;
     readonly lostWrites: number;
-    /** Unknown: the copies differ, and have not had the time or the network to come to agree. */
+    /** `unknown` means that replicas differ but have lacked the time or connectivity to converge. */
     readonly eventual: Verdict;
     readonly converged: 0 | 1;
     readonly convergedAtMs: number | null;
-    /** From the last repair or restart until then; null without either. */
+    /** Time from the last heal or restart to convergence. Null if either did not happen. */
     readonly caughtUpMs: number | null;
   };
-  /** Of operations that were answered ok. */
+  /** Latency of successful operations. */
   readonly latencyMs: { readonly read: Percentiles; readonly write: Percentiles };
   readonly messages: { readonly sent: number; readonly delivered: number; readonly lost: number };
   readonly metrics: Readonly<Record<string, number>>;
-  /** By name; null where there is nothing to measure. */
+  /** Readings by name; null if there is nothing to measure. */
   readonly readings: Readonly<Record<string, number | null>>;
-  /** The bare fragment; null when the scenario is too large for a link. */
+  /** The share link's URL fragment; null if the scenario is too large for a link. */
   readonly link: string | null;
-  /** Only of a run with the originals' defaults: its own numbers that stood in their place, by path. */
+  /** Set for runs with upstream defaults. `asShippedExcept` lists the setting paths that override them. */
   readonly asShipped?: true;
   readonly asShippedExcept?: readonly string[];
 }
@@ -107,39 +107,36 @@ const CAUSES: readonly CauseKind[] = [
 ];
 const inMs = (micros: Micros | null): number | null => (micros === null ? null : micros / 1000);
 
-/**
- * Simulates the run, which must resolve, until `until` (its scenario's duration when null); `trace`
- * watches it.
- */
+/** Simulates a valid run until `until` (null: the scenario's duration), recording into `trace` if given. */
 export function simulateRun(
   run: Run,
   until: Micros | null,
   trace: ChromeTrace | null = null,
   readings: Readings = {},
-): { readonly simulation: Simulation; readonly report: Report } {
+): { readonly simulation: Simulation; readonly report: RunReport } {
   const startedAt = performance.now();
-  const inspection = new Inspection();
+  const collector = new FindingsCollector();
   const simulation = createSimulation(run, {
     notes: true,
-    // Its sentences are for a page.
+    // Only the UI needs the event log.
     chronicle: false,
     ...(until === null ? {} : { end: until }),
-    observers: (...given) => [...inspection.observers(...given), ...(trace ? [trace.log] : [])],
+    observers: (...given) => [...collector.observers(...given), ...(trace ? [trace.log] : [])],
   });
   const end = until ?? simulation.scenario.duration;
   if (trace) trace.record(simulation, end);
   else simulation.runUntil(end);
   const wallMs = performance.now() - startedAt;
-  return { simulation, report: reportOf(simulation, inspection, end, wallMs, readings) };
+  return { simulation, report: reportOf(simulation, collector, end, wallMs, readings) };
 }
 
 function reportOf(
   simulation: Simulation,
-  inspection: Inspection,
+  collector: FindingsCollector,
   end: Micros,
   wallMs: number,
   readings: Readings,
-): Report {
+): RunReport {
   const { run, scenario } = simulation;
   const measures = simulation.measures();
   return {
@@ -156,18 +153,18 @@ function reportOf(
     consistency: consistencyOf(simulation, measures, end),
     latencyMs: latencyOf(simulation),
     messages: simulation.messages,
-    ...inspection.findings(simulation, measures),
-    metrics: { ...metricsOf(simulation, measures), ...inspection.metrics(simulation) },
+    ...collector.findings(simulation, measures),
+    metrics: { ...metricsOf(simulation, measures), ...collector.metrics(simulation) },
     readings: valuesOf(readings, simulation),
     link: linkOf(simulation, measures, end),
     ...(isAsShipped(run) && {
       asShipped: true,
-      asShippedExcept: keptAsShipped(run).map(({ path }) => path),
+      asShippedExcept: asShippedExceptions(run).map(({ path }) => path),
     }),
   };
 }
 
-function availabilityOf(simulation: Simulation, measures: Measures): Report['availability'] {
+function availabilityOf(simulation: Simulation, measures: Measures): RunReport['availability'] {
   const { sites } = simulation.scenario;
   const worst = worstPlace(measures.byPlace);
   const periods = namedPeriods(simulation.scenario, measures.periods);
@@ -205,13 +202,13 @@ function consistencyOf(
   simulation: Simulation,
   measures: Measures,
   end: Micros,
-): Report['consistency'] {
+): RunReport['consistency'] {
   const { run, scenario } = simulation;
   const repaired = [...scenario.timeline, ...run.interventions]
     .filter(({ kind, at }) => (kind === 'heal' || kind === 'restart') && at <= end)
     .reduce<Micros | null>((last, { at }) => Math.max(last ?? 0, at), null);
   const { convergedAt } = measures;
-  const { due } = copiesOf(simulation, measures, simulation.now);
+  const { due } = convergenceStatusOf(simulation, measures, simulation.now);
   const byCause = (kind: CauseKind): number =>
     measures.violations.filter(({ cause }) => cause.kind === kind).length;
   return {
@@ -233,7 +230,10 @@ function consistencyOf(
   };
 }
 
-function uncheckedOf({ history, scenario }: Simulation): Pick<Report['consistency'], 'unchecked'> {
+function uncheckedOf({
+  history,
+  scenario,
+}: Simulation): Pick<RunReport['consistency'], 'unchecked'> {
   const keys: string[] = [];
   let operations = 0;
   for (const [service, settings] of Object.entries(scenario.services)) {
@@ -251,22 +251,22 @@ function uncheckedOf({ history, scenario }: Simulation): Pick<Report['consistenc
   return operations === 0 ? {} : { unchecked: { operations, keys } };
 }
 
-function latencyOf(simulation: Simulation): Report['latencyMs'] {
+function latencyOf(simulation: Simulation): RunReport['latencyMs'] {
   const { read, write } = latencies(simulation.history);
   const percentiles = (ascending: readonly Micros[]): Percentiles => ({
-    p50: inMs(quantile(ascending, 0.5)),
-    p99: inMs(quantile(ascending, 0.99)),
-    p999: inMs(quantile(ascending, 0.999)),
+    p50: inMs(nearestRankQuantile(ascending, 0.5)),
+    p99: inMs(nearestRankQuantile(ascending, 0.99)),
+    p999: inMs(nearestRankQuantile(ascending, 0.999)),
   });
   return { read: percentiles(read), write: percentiles(write) };
 }
 
-/** Versions back from the newest that a read may be, for `freshness`. */
+/** The values of K for the `fresh.T.within.K` metrics. */
 const WITHIN = [1, 2, 3, 5, 10];
 
 /**
- * Of the reads that clients who follow a writer begin so many ms after its answer: `fresh.T`, the share
- * that met the newest write; `fresh.T.within.K`, that returned one of the K newest versions.
+ * Freshness of reads that start T ms after a write is acknowledged. `fresh.T` is the fraction that returned the
+ * newest write, `fresh.T.within.K` the fraction that returned one of the K newest.
  */
 function freshness({ history, scenario }: Simulation): [string, number][] {
   const reads = readBack(history, (client) => scenario.clients[client]?.follows?.after);
@@ -279,10 +279,12 @@ function freshness({ history, scenario }: Simulation): [string, number][] {
 }
 
 /**
- * `raft.firstLeaderMs`: from the start, when all timers are fresh, to the first leader. `raft.splitVote`: 1
- * when the first election chose nobody. `availability.total`, `.sticky`, `.majority`: by definition; absent
- * where the definition covers no operation. `sessions.violations`: all guarantees, all clients.
- * `messages.perAnswer`: messages that serve an operation, per operation answered.
+ * Computes the named metrics:
+ * - `raft.firstLeaderMs`: time from the start, with all timers fresh, to the first leader.
+ * - `raft.splitVote`: 1 if the first election elected no leader.
+ * - `availability.total`, `.sticky`, `.majority`: absent if the definition covers no operation.
+ * - `sessions.violations`: total over all guarantees and clients.
+ * - `messages.perAnswer`: messages that serve operations, per answered operation.
  */
 function metricsOf(simulation: Simulation, measures: Measures): Record<string, number> {
   const metrics: Record<string, number> = Object.fromEntries(freshness(simulation));

@@ -1,4 +1,4 @@
-/** `schema`: the scenario format as JSON Schema, made from the schema that judges every file. */
+/** The `schema` command: converts the schema that validates scenario files to JSON Schema. */
 import { toJsonSchema } from '@valibot/to-json-schema';
 import { LIMITS, TIME_TEXT, scenarioSchema } from '../engine/index.ts';
 import {
@@ -7,36 +7,36 @@ import {
   schemaTime,
   schemaTitle,
   schemaTitles,
-} from '../words/cli/schema.ts';
+} from '../i18n/cli/schema.ts';
 
 type Node = Record<string, unknown>;
-/** The one shape that contains itself: the converter only numbers it. */
+/** The only recursive definition. The converter gives it a number, which is replaced with a name. */
 const LATENCY = { numbered: '0', named: 'latency' } as const;
 
 /** The text of `public/scenario.schema.json`. */
 export function scenarioJsonSchema(): string {
-  // Which of two fields must be the greater, and what is counted by hand, stays with the engine.
+  // Cross-field and custom checks are left out; only the engine enforces them.
   const { $schema, $defs, ...root } = toJsonSchema(scenarioSchema, {
     target: 'draft-2020-12',
-    // What people write; a time with its unit becomes micros.
+    // Describe the input, where a time may have a unit, not the parsed microseconds.
     typeMode: 'input',
     ignoreActions: ['check', 'finite'],
   }) as Node;
   const latency = ($defs as Record<string, Node>)[LATENCY.numbered]!;
-  const whole = told(root, '');
+  const whole = annotated(root, '');
   const described = {
     $schema,
     title: schemaTitle,
     description: schemaMeans,
     ...whole,
-    // By it an editor of code finds this schema; the engine never sees it.
+    // Allow `$schema`, by which code editors find this schema. The engine never sees it.
     properties: { $schema: { type: 'string' }, ...(whole['properties'] as Node) },
     $defs: {
       [LATENCY.named]: {
         anyOf: [
           { type: 'integer', minimum: 1, maximum: LIMITS.latency },
           { $ref: '#/$defs/time' },
-          told(latency, LATENCY.named),
+          annotated(latency, LATENCY.named),
         ],
       },
       time: { type: 'string', pattern: TIME_TEXT.source, description: schemaTime },
@@ -46,8 +46,8 @@ export function scenarioJsonSchema(): string {
   return `${text.replaceAll(`"#/$defs/${LATENCY.numbered}"`, `"#/$defs/${LATENCY.named}"`)}\n`;
 }
 
-/** The same with the title and description of everything in it. */
-function told(node: Node, path: string): Node {
+/** Returns `node` with titles and descriptions added recursively. */
+function annotated(node: Node, path: string): Node {
   if (node['pattern'] === TIME_TEXT.source) return { $ref: '#/$defs/time' };
   const title = Object.hasOwn(schemaTitles, path) ? { title: schemaTitles[path] } : {};
   const { properties, items, additionalProperties, oneOf, anyOf } = node;
@@ -58,16 +58,16 @@ function told(node: Node, path: string): Node {
       properties: Object.fromEntries(
         Object.entries(properties).map(([name, field]) => {
           const at = path === '' ? name : `${path}.${name}`;
-          return [name, { ...told(field as Node, at), description: descriptionOf(at, name) }];
+          return [name, { ...annotated(field as Node, at), description: descriptionOf(at, name) }];
         }),
       ),
     }),
-    ...(isNode(items) && { items: told(items, `${path}[]`) }),
+    ...(isNode(items) && { items: annotated(items, `${path}[]`) }),
     ...(isNode(additionalProperties) && {
-      additionalProperties: told(additionalProperties, `${path}.*`),
+      additionalProperties: annotated(additionalProperties, `${path}.*`),
     }),
-    ...(Array.isArray(oneOf) && { oneOf: oneOf.map((one: Node) => told(one, path)) }),
-    ...(Array.isArray(anyOf) && { anyOf: anyOf.map((one: Node) => told(one, path)) }),
+    ...(Array.isArray(oneOf) && { oneOf: oneOf.map((one: Node) => annotated(one, path)) }),
+    ...(Array.isArray(anyOf) && { anyOf: anyOf.map((one: Node) => annotated(one, path)) }),
   };
 }
 

@@ -1,4 +1,4 @@
-/** `cap-local` without a command: serves the built page until the process is stopped. */
+/** The default command of `cap-local`: serves the built page until the process is stopped. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
@@ -7,28 +7,28 @@ import type { AddressInfo } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { CLI_WORDS } from '../words/cli/index.ts';
-import type { CliWords } from '../words/cli/index.ts';
-import type { Command } from './commands.ts';
+import { CLI_WORDS } from '../i18n/cli/index.ts';
+import type { CliWords } from '../i18n/cli/index.ts';
+import type { CliCommand } from './commands.ts';
 import { isLoopback, listensEverywhere, networkAddresses, ownUrl } from './network.ts';
 import type { Interfaces, NetworkAddress } from './network.ts';
-import { choice, joined, languageOf, optionError, whole } from './options.ts';
+import { choice, joinNegativeValues, languageOf, optionError, integerOption } from './options.ts';
 import { pageServer } from './page-server.ts';
 import { UsageError } from './usage.ts';
-import type { Invocation } from './usage.ts';
+import type { CommandPrefix } from './usage.ts';
 
-/** As `npm start`: browsers keep storage by address, so both find the same saved run. */
+/** Same address as `npm start`. Browser storage is per origin, so both see the same saved run. */
 const DEFAULTS = { host: '127.0.0.1', port: '4173' };
 
-const usage = (invocation: Invocation): string =>
+const usage = (invocation: CommandPrefix): string =>
   `${invocation('serve')} [--port ${DEFAULTS.port}] [--host ${DEFAULTS.host}] [--open] [--lang en|hi-Latn|hi] [--help]`;
 
-/** `folder` holds the built page. The command resolves once the server listens. */
+/** Creates the command that serves the built page in `folder`. It resolves once the server listens. */
 export function serveCommand(
   folder: string,
   interfaces: () => Interfaces = networkInterfaces,
-): Command {
-  const run: Command['run'] = async (argv, invocation) => {
+): CliCommand {
+  const run: CliCommand['run'] = async (argv, invocation) => {
     const language = languageOf(argv);
     const words = CLI_WORDS[language];
     const { values, positionals } = parsed(argv, words);
@@ -36,13 +36,13 @@ export function serveCommand(
     if (values.help) return `${usage(invocation)}\n`;
     if (positionals[0] !== undefined)
       throw new UsageError(words.serve.stray({ given: positionals[0] }));
-    const port = whole(words, '--port', values.port ?? DEFAULTS.port, 0, 65_535);
+    const port = integerOption(words, '--port', values.port ?? DEFAULTS.port, 0, 65_535);
     const host = values.host ?? DEFAULTS.host;
-    // Node takes an empty host for all interfaces, which an unset shell variable must not bring about.
+    // Node treats an empty host as all interfaces; an unset shell variable must not expose the server.
     if (host === '') throw new UsageError(words.usage.wantsValue({ option: '--host' }));
     if (!existsSync(join(folder, 'index.html')))
       throw new UsageError(words.serve.noPage({ folder }));
-    // Looked up for each request: a laptop may join the classroom's Wi-Fi after it has started.
+    // Recomputed for each request, because the machine may join a network after the server starts.
     const network = () => networkAddresses(server.address() as AddressInfo, listed(interfaces));
     const server: Server = pageServer(folder, () => network().map(({ url }) => url));
     const bound = await listen(server, host, port, words);
@@ -53,7 +53,7 @@ export function serveCommand(
   return { usage, run };
 }
 
-/** Some systems, such as Android, refuse to list their interfaces. */
+/** Returns no interfaces on systems that refuse to list them, such as Android. */
 function listed(interfaces: () => Interfaces): Interfaces {
   try {
     return interfaces();
@@ -62,7 +62,7 @@ function listed(interfaces: () => Interfaces): Interfaces {
   }
 }
 
-/** How other devices open the page, or why they cannot. */
+/** Output lines that explain how other devices can open the page, or why they cannot. */
 function reachLines(
   bound: AddressInfo,
   network: readonly NetworkAddress[],
@@ -77,7 +77,7 @@ function reachLines(
 function parsed(argv: readonly string[], words: CliWords) {
   try {
     return parseArgs({
-      args: joined(argv),
+      args: joinNegativeValues(argv),
       allowPositionals: true,
       options: {
         port: { type: 'string' },
@@ -110,7 +110,7 @@ const OPENERS: Partial<Record<NodeJS.Platform, readonly string[]>> = {
   win32: ['rundll32', 'url.dll,FileProtocolHandler'],
 };
 
-/** With the program in `BROWSER`, else the system's default browser. */
+/** Opens `address` with the program in `$BROWSER`, or else the system's default browser. */
 function openBrowser(address: string, failed: () => void): void {
   const chosen = process.env['BROWSER'];
   const [program = 'xdg-open', ...options] = chosen ? [chosen] : (OPENERS[process.platform] ?? []);

@@ -1,4 +1,4 @@
-/** `simulate`: one run or many, printed as JSON or as a few lines. */
+/** The `simulate` command: runs one seed or a batch and prints JSON or text. */
 import { writeFileSync } from 'node:fs';
 import {
   AS_SHIPPED,
@@ -11,29 +11,29 @@ import {
 import type { Micros, Run, Scenario } from '../engine/index.ts';
 import { builtInSystem, systemOf, COMMON_READINGS, expandCrowd } from '../engine/internal.ts';
 import type { Readings } from '../engine/internal.ts';
-import { ChromeTrace } from '../records/chrome-trace.ts';
-import { runText } from '../records/run-histories.ts';
-import { CLI_WORDS } from '../words/cli/index.ts';
-import type { CliWords } from '../words/cli/index.ts';
+import { ChromeTrace } from '../history-io/chrome-trace.ts';
+import { runText } from '../history-io/run-histories.ts';
+import { CLI_WORDS } from '../i18n/cli/index.ts';
+import type { CliWords } from '../i18n/cli/index.ts';
 import { findingWarnings } from './findings-text.ts';
 import { choice, simulateOptions, simulateUsage } from './options.ts';
 import type { SimulateOptions } from './options.ts';
-import { simulateMany } from './many.ts';
+import { simulateBatch } from './batch.ts';
 import { scenarioText } from './print-scenario.ts';
 import { simulateRun } from './report.ts';
-import type { Report } from './report.ts';
+import type { RunReport } from './report.ts';
 import { sourceRun } from './source.ts';
-import { listText, manyText, reportText } from './text.ts';
+import { listText, batchText, reportText } from './text.ts';
 import { NPM_RUN, UsageError, problemLine } from './usage.ts';
-import type { Finding } from './usage.ts';
+import type { CommandResult } from './usage.ts';
 import { warningsOf } from './warnings.ts';
 import type { Warning } from './source.ts';
 
-/** Resolves to the text for stdout, with what is to be said beside it. */
+/** Resolves to the text for stdout, plus any warnings for stderr. */
 export async function simulate(
   argv: readonly string[],
   invocation = NPM_RUN,
-): Promise<string | Finding> {
+): Promise<string | CommandResult> {
   const options = simulateOptions(argv, invocation);
   if (options.help) return `${simulateUsage(invocation)}\n`;
   const cli = CLI_WORDS[options.language];
@@ -46,14 +46,14 @@ export async function simulate(
   if (options.printScenario) return printed(scenarioText(run), warnings, [], cli);
   if (options.runs !== null) {
     const question = { until: end, readings, readingsOnly: options.readings !== null };
-    const { many, remarks } = await simulateMany(run, question, options.runs);
+    const { many, remarks } = await simulateBatch(run, question, options.runs);
     const ofRuns = remarks.flatMap(({ seed, runs, ...found }) =>
       findingWarnings(found, cli).map((text) =>
         cli.findings.inRuns({ runs: String(runs), seed: String(seed), text }),
       ),
     );
     return printed(
-      options.json ? many : manyText(many, cli, options.readings && Object.keys(readings)),
+      options.json ? many : batchText(many, cli, options.readings && Object.keys(readings)),
       warnings,
       ofRuns,
       cli,
@@ -64,13 +64,13 @@ export async function simulate(
   return printed(result, warnings, findingWarnings(report, cli), cli);
 }
 
-/** A result as text, or as JSON, with the warnings about the input and those that running it brought. */
+/** Formats a result as text or JSON, together with the warnings about the input and from the run. */
 function printed(
   result: string | object,
   ofInput: readonly Warning[],
   ofRun: readonly string[],
   cli: CliWords,
-): Finding {
+): CommandResult {
   const warnings = [...ofInput, ...ofRun.map((text) => ({ text, place: '' }))];
   const lines = warnings.map(({ place, text }) => cli.warnings.line({ text: `${place}${text}` }));
   return {
@@ -101,15 +101,15 @@ interface Chosen {
   readonly warnings: readonly Warning[];
 }
 
-/** The run as given, with the options laid over it; refused here when it does not resolve. */
+/** Loads the run and applies the command-line options. Throws a `UsageError` if the result is invalid. */
 function chosenRun(what: string, options: SimulateOptions, words: CliWords): Chosen {
   const source = sourceRun(what, words);
   const { mode, ...given } = source.run;
-  // A strategy brings its own, unless another is asked for with it.
-  const asked = options.mode ?? (options.strategy === null ? mode : undefined);
+  // A strategy sets its own mode, unless `--mode` is also given.
+  const requestedMode = options.mode ?? (options.strategy === null ? mode : undefined);
   const typed: Run = {
     ...given,
-    ...(asked !== undefined && { mode: asked }),
+    ...(requestedMode !== undefined && { mode: requestedMode }),
     ...(options.seed === null ? {} : { seed: options.seed }),
     settings: [
       ...given.settings,
@@ -124,7 +124,7 @@ function chosenRun(what: string, options: SimulateOptions, words: CliWords): Cho
     const { problem } = scenario;
     throw new UsageError(`${source.place(run, problem.path)}${problemLine(words, problem)}`);
   }
-  // What somebody saved goes on behind the story: up to there it is to be seen.
+  // A saved run may extend past the scenario's duration; simulate up to the saved time.
   const end = options.until ?? Math.max(scenario.value.duration, source.saved);
   const warnings = warningsOf(run, scenario.value, end, options, source, words);
   const all = {
@@ -141,7 +141,7 @@ function simulateOne(
   { run, end, readings }: Chosen,
   options: SimulateOptions,
   words: CliWords,
-): Report {
+): RunReport {
   const trace = options.trace === null ? null : new ChromeTrace();
   const { simulation, report } = simulateRun(run, end, trace, readings);
   if (options.history !== null) {

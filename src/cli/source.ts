@@ -1,39 +1,48 @@
-/** What the first argument names: a built-in scenario or system, a link, a scenario file, a saved run or a system's file. */
+/**
+ * Resolves the CLI's first argument: a built-in scenario or system, a share link, a scenario file, a saved run or
+ * a system file.
+ */
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { builtIn, builtInName, ENGINE_REVISION, resolveScenario } from '../engine/index.ts';
 import type { Micros, Problem, Run } from '../engine/index.ts';
-import { decoded } from '../files/decode.ts';
-import { BYTES_MAX, TOO_LONG, firstRun, lineOfField, readRunFile } from '../files/run-file.ts';
-import type { RunFile } from '../files/run-file.ts';
-import { doubtsOfText } from '../files/doubts.ts';
+import { decoded } from '../scenario-io/decode.ts';
+import {
+  BYTES_MAX,
+  TOO_LONG,
+  firstRun,
+  lineOfField,
+  readRunFile,
+} from '../scenario-io/run-file.ts';
+import type { RunFile } from '../scenario-io/run-file.ts';
+import { duplicateFieldWarnings } from '../scenario-io/warnings.ts';
 import { decodeLink } from '../share/link.ts';
-import type { CliWords } from '../words/cli/index.ts';
-import { doubtText } from '../words/problems.ts';
+import type { CliWords } from '../i18n/cli/index.ts';
+import { fileWarningText } from '../i18n/problems.ts';
 import { UsageError, forTerminal, problemLine } from './usage.ts';
 
 export interface Warning {
-  /** With its field, as `--json` has it. */
+  /** The message, prefixed with the field's path, as printed by `--json`. */
   readonly text: string;
-  /** "my.json, line 31: ", or nothing. */
+  /** Location prefix such as "my.json, line 31: ", or empty. */
   readonly place: string;
 }
 
 export interface Source {
   readonly run: Run;
-  /** Of the text itself. */
+  /** Warnings about the source text itself. */
   readonly warnings: readonly Warning[];
-  /** The moment at which it was saved; 0 = it is a beginning. */
+  /** Simulated time at which the run was saved; 0 for a new run. */
   readonly saved: Micros;
   /**
-   * Where a field stands that a problem or a doubt leads to, which showed only with the options laid over
-   * it (`run`): "my.json, line 31: ". Empty where it stands in no file.
+   * Returns the location prefix ("my.json, line 31: ") of a field of `run`, the run with CLI options applied.
+   * Empty if the field is not in a file.
    */
   readonly place: (run: Run, path: string) => string;
 }
 
 export function sourceRun(what: string, words: CliWords): Source {
   const nowhere = { saved: 0, warnings: [], place: () => '' };
-  // A file called `Mumbai` is not the built-in `mumbai`.
+  // An existing file named `Mumbai` wins over the case-insensitive match of the built-in `mumbai`.
   const name = builtIn(what) || !existsSync(what) ? builtInName(what) : undefined;
   if (name !== undefined) return { run: firstRun(name), ...nowhere };
   if (what.includes('#') || /^\d+\.[A-Za-z0-9_-]*$/.test(what)) {
@@ -56,19 +65,19 @@ function migrationWarnings(migrated: true | undefined, { problems }: CliWords): 
   return migrated ? [{ text: `${made({ newer: false })} ${change}`, place: '' }] : [];
 }
 
-/** A link is known again by its beginning; three dots say that it went on. */
+/** Truncates a link for use in an error message. */
 function shortened(link: string): string {
   const shown = 40;
   return link.length > shown ? `${link.slice(0, shown)}…` : link;
 }
 
-/** Problems that are told one by one: whoever mends a file wants the next one, too. */
+/** Maximum number of problems listed for an invalid file. */
 const MOST_PROBLEMS = 5;
 
 const placeOf = (path: string, words: CliWords, parameters: Problem['parameters']): string =>
   [path, ...placeIn(words, parameters)].join(', ');
 
-function refusal(path: string, words: CliWords, problems: readonly Problem[]): UsageError {
+function invalidFileError(path: string, words: CliWords, problems: readonly Problem[]): UsageError {
   const lines = problems
     .slice(0, MOST_PROBLEMS)
     .map((one) => `${placeOf(path, words, one.parameters)}: ${problemLine(words, one)}`);
@@ -82,7 +91,7 @@ export function fileRun(path: string, words: CliWords): Source {
   const text = textOf(path, words);
   const read = readRunFile(text);
   if (read.ok) return sourceOf(path, words, read.file);
-  throw refusal(path, words, [read.problem, ...(read.others ?? [])]);
+  throw invalidFileError(path, words, [read.problem, ...(read.others ?? [])]);
 }
 
 function sourceOf(path: string, words: CliWords, file: RunFile): Source {
@@ -90,12 +99,12 @@ function sourceOf(path: string, words: CliWords, file: RunFile): Source {
   const { run, playhead, json, migrated } = file;
   return {
     run: { ...run, engineRevision: ENGINE_REVISION },
-    saved: playhead ?? lastAnswerOf(run),
+    saved: playhead ?? endOfInterventions(run),
     warnings: [
       ...migrationWarnings(migrated, words),
-      ...doubtsOfText(json).map((doubt) => ({
-        text: `${doubt.path}: ${forTerminal(doubtText(words.problems, doubt))}`,
-        place: `${place({ line: json.lineOf(doubt.path) })}: `,
+      ...duplicateFieldWarnings(json).map((warning) => ({
+        text: `${warning.path}: ${forTerminal(fileWarningText(words.problems, warning))}`,
+        place: `${place({ line: json.lineOf(warning.path) })}: `,
       })),
     ],
     place: (now, field) => {
@@ -105,18 +114,19 @@ function sourceOf(path: string, words: CliWords, file: RunFile): Source {
   };
 }
 
-/** When the last hand of a run, if any, has its answer or will never have one. */
-function lastAnswerOf(run: Run): Micros {
+/** The time by which all interventions are over, including the deadlines of client requests. */
+function endOfInterventions(run: Run): Micros {
   const scenario = resolveScenario(run);
   const clients = scenario.ok ? scenario.value.clients : [];
-  const ends = run.interventions.map((act) => {
-    const client = act.kind === 'invoke' && clients.find(({ id }) => id === act.client);
-    return act.at + (client ? client.deadline : 0);
+  const ends = run.interventions.map((intervention) => {
+    const client =
+      intervention.kind === 'invoke' && clients.find(({ id }) => id === intervention.client);
+    return intervention.at + (client ? client.deadline : 0);
   });
   return Math.max(0, ...ends);
 }
 
-/** "line 31", or "line 31, column 4" where the text is no JSON. */
+/** Formats a position: "line 31", or "line 31, column 4" for a JSON syntax error. */
 function placeIn(
   { problems }: CliWords,
   { line, column }: Readonly<Record<string, string | number>>,

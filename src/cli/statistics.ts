@@ -1,4 +1,4 @@
-/** Quantiles and the numeric leaves of a report. */
+/** Summary statistics over the numeric fields of run reports. */
 
 export interface Summary {
   count: number;
@@ -16,8 +16,8 @@ export interface Summary {
   max: number;
 }
 
-/** Linear interpolation between the two nearest ranks; `sorted` ascending and not empty. */
-export function quantile(sorted: ArrayLike<number>, share: number): number {
+/** Interpolates linearly between the two nearest ranks. `sorted` must be ascending and non-empty. */
+export function interpolatedQuantile(sorted: ArrayLike<number>, share: number): number {
   const rank = (sorted.length - 1) * share;
   const below = Math.floor(rank);
   const low = sorted[below]!;
@@ -25,11 +25,11 @@ export function quantile(sorted: ArrayLike<number>, share: number): number {
   return low + (high - low) * (rank - below);
 }
 
-/** Null when there is nothing to summarise. Sorts a copy. */
+/** Returns null if `values` is empty. Does not modify `values`. */
 export function summarise(values: readonly number[]): Summary | null {
   if (values.length === 0) return null;
   const sorted = Float64Array.from(values).sort();
-  const at = (share: number): number => quantile(sorted, share);
+  const at = (share: number): number => interpolatedQuantile(sorted, share);
   return {
     count: sorted.length,
     mean: sorted.reduce((sum, value) => sum + value, 0) / sorted.length,
@@ -48,8 +48,8 @@ export function summarise(values: readonly number[]): Summary | null {
 }
 
 /**
- * Every numeric leaf by its dotted path. Items of a list are named by their `name`; the scenario's
- * own `metrics` stand at the top, as they are called. A null leaf is left out.
+ * Flattens a report to its numbers, keyed by dotted path. List items are keyed by their `name`, entries of
+ * `metrics` get no prefix, and nulls are skipped.
  */
 export function numericLeaves(report: object): Map<string, number> {
   const leaves = new Map<string, number>();
@@ -58,7 +58,7 @@ export function numericLeaves(report: object): Map<string, number> {
     if (typeof value !== 'object' || value === null) return;
     for (const [name, part] of Object.entries(value)) {
       const label = Array.isArray(value) ? (part as { readonly name?: string }).name : name;
-      // Items without a name differ from run to run.
+      // Skip unnamed list items, which are not comparable between runs.
       if (label === undefined) continue;
       walk(part, path === '' || path === 'metrics' ? label : `${path}.${label}`);
     }

@@ -1,20 +1,17 @@
-/**
- * Seeds of the swarm over all cores: a worker takes every so many-th, and what is told does not depend on
- * which core was faster.
- */
+/** Runs swarm seeds on all cores, striped across workers. The result does not depend on thread scheduling. */
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { Worker, isMainThread, parentPort, workerData } from 'node:worker_threads';
-import { createSimulation, shrunk, trySeed } from '../engine/index.ts';
-import type { Caught, Profile } from '../engine/index.ts';
+import { createSimulation, shrinkFailure, trySeed } from '../engine/index.ts';
+import type { SwarmFailure, Profile } from '../engine/index.ts';
 import { encodeLink } from '../share/link.ts';
 
-export interface Swarmed {
+export interface SwarmResult {
   readonly runs: number;
   readonly safetyViolations: number;
   readonly livenessFailures: number;
   readonly wallMs: number;
-  /** Of the lowest seed; its link has the fewest faults that still break the same promise. */
+  /** The failure with the lowest seed. Its link is shrunk to the fewest faults that violate the same property. */
   readonly firstFailure: {
     readonly seed: number;
     readonly promise: string;
@@ -22,38 +19,38 @@ export interface Swarmed {
   } | null;
 }
 
-/** What a worker has found of one seed. */
-interface Tried {
+/** The result of one seed. */
+interface SeedResult {
   readonly index: number;
-  readonly breach: Caught | null;
+  readonly breach: SwarmFailure | null;
 }
 
-export interface Asked {
+export interface SwarmRequest {
   readonly profile: Profile;
   readonly from: number;
   readonly runs: number;
-  /** The one promise that a bug is about. */
+  /** If set, check only this property: the one that the injected bug violates. */
   readonly only: string | undefined;
-  /** Whether a failure is to have its link: leaving out faults takes a while. */
+  /** Whether to build a link for the first failure. Shrinking the faults is slow. */
   readonly links: boolean;
 }
 
-/** A worker's share: seeds `from + first`, `from + first + step`, ... */
-interface Share extends Asked {
+/** One worker's seeds: `from + first`, `from + first + step`, ... */
+interface Share extends SwarmRequest {
   readonly kind: 'cap-local-swarm';
   readonly first: number;
   readonly step: number;
 }
 
-/** `untilFound`: no more seeds than are needed to know the first that breaks a promise. */
-export async function swarmOf(asked: Asked, untilFound: boolean): Promise<Swarmed> {
-  const { from, runs } = asked;
+/** Runs the seeds in parallel. With `untilFound`, stops once the lowest failing seed is known. */
+export async function swarmOf(request: SwarmRequest, untilFound: boolean): Promise<SwarmResult> {
+  const { from, runs } = request;
   const startedAt = performance.now();
   const step = Math.min(availableParallelism(), runs);
-  const tried: Tried[] = [];
+  const tried: SeedResult[] = [];
   let lowest = Infinity;
   const shares = Array.from({ length: step }, (_, first) =>
-    tryShare({ kind: 'cap-local-swarm', ...asked, first, step }, (one) => {
+    tryShare({ kind: 'cap-local-swarm', ...request, first, step }, (one) => {
       tried.push(one);
       if (one.breach) lowest = Math.min(lowest, one.index);
       if (process.stderr.isTTY) process.stderr.write(`\r${tried.length} of ${runs} runs`);
@@ -71,18 +68,22 @@ export async function swarmOf(asked: Asked, untilFound: boolean): Promise<Swarme
     livenessFailures: breaches.filter(({ kind }) => kind === 'liveness').length,
     wallMs: Math.round(performance.now() - startedAt),
     firstFailure: failure
-      ? { seed: failure.seed, promise: failure.promise, link: asked.links ? linkOf(failure) : null }
+      ? {
+          seed: failure.seed,
+          promise: failure.promise,
+          link: request.links ? linkOf(failure) : null,
+        }
       : null,
   };
 }
 
-/** `enough` hears of each seed and says whether this worker may stop. */
-function tryShare(share: Share, enough: (tried: Tried) => boolean): Promise<void> {
+/** Runs one worker. `shouldStop` receives each seed's result and returns true to end the worker. */
+function tryShare(share: Share, shouldStop: (tried: SeedResult) => boolean): Promise<void> {
   return new Promise((resolve, reject) => {
     const worker = new Worker(fileURLToPath(import.meta.url), { workerData: share });
     let stopped = false;
-    worker.on('message', (tried: Tried) => {
-      if (stopped || !enough(tried)) return;
+    worker.on('message', (tried: SeedResult) => {
+      if (stopped || !shouldStop(tried)) return;
       stopped = true;
       void worker.terminate();
     });
@@ -94,9 +95,9 @@ function tryShare(share: Share, enough: (tried: Tried) => boolean): Promise<void
   });
 }
 
-/** Opens at the first contradiction; where nobody was told one, at the end. */
-function linkOf(breach: Caught): string | null {
-  const run = shrunk(breach);
+/** Returns a link to the shrunk run, at its first linearizability violation or else at its end. */
+function linkOf(breach: SwarmFailure): string | null {
+  const run = shrinkFailure(breach);
   const simulation = createSimulation(run);
   simulation.runUntil(run.scenario.duration);
   const [first] = simulation.measures().violations;
@@ -110,12 +111,12 @@ function linkOf(breach: Caught): string | null {
   return link.ok ? link.value : null;
 }
 
-// The bundle is also the worker's file: a worker only does its share.
+// Worker threads load this same bundle and only run their share of the seeds.
 const share = workerData as Share | null;
 if (!isMainThread && share?.kind === 'cap-local-swarm') {
   const { profile, from, runs, only, first, step } = share;
   for (let index = first; index < runs; index += step) {
-    const tried: Tried = { index, breach: trySeed(from + index, profile, only) };
+    const tried: SeedResult = { index, breach: trySeed(from + index, profile, only) };
     parentPort?.postMessage(tried, []);
   }
 }

@@ -1,29 +1,37 @@
-/** `swarm`: random runs with random trouble, each held against what it promises. */
+/** The `swarm` command: random runs with random faults, checked for safety and liveness properties. */
 import { parseArgs } from 'node:util';
-import { ANYTHING, BUGS, MODES, PROMISES, modesOf, ruleOf, sound } from '../engine/index.ts';
-import { CLI_WORDS } from '../words/cli/index.ts';
-import type { CliWords } from '../words/cli/index.ts';
-import { choice, languageOf, optionError, whole } from './options.ts';
+import {
+  DEFAULT_PROFILE,
+  BUGS,
+  MODES,
+  SWARM_PROPERTIES,
+  modesOf,
+  modePreset,
+  withoutBug,
+} from '../engine/index.ts';
+import { CLI_WORDS } from '../i18n/cli/index.ts';
+import type { CliWords } from '../i18n/cli/index.ts';
+import { choice, languageOf, optionError, integerOption } from './options.ts';
 import { swarmOf } from './swarm-runs.ts';
-import type { Swarmed } from './swarm-runs.ts';
-import { table } from './swarm-table.ts';
+import type { SwarmResult } from './swarm-runs.ts';
+import { bugTable } from './swarm-table.ts';
 import { NPM_RUN, UsageError } from './usage.ts';
-import type { Finding, Invocation } from './usage.ts';
+import type { CommandResult, CommandPrefix } from './usage.ts';
 
-export const swarmUsage = (invocation: Invocation): string =>
+export const swarmUsage = (invocation: CommandPrefix): string =>
   `${invocation('swarm')} [--runs N] [--from SEED] [--protocol raft|dynamo] [--bug NAME] [--sound] [--all] ` +
   '[--table] [--list-bugs] [--list-promises] [--json] [--lang en|hi-Latn|hi] [--help]';
 
 const RUNS = 1000;
-/** What a mistake may take to be found, and how often it is looked for where it is not. */
+/** Default for `--table`: the seed budget for finding a bug, and the number of control runs. */
 const TABLE_RUNS = 2000;
 const RUNS_MAX = 10_000_000;
-const PROTOCOLS = [...new Set(MODES.map((mode) => ruleOf(mode).protocol))];
+const PROTOCOLS = [...new Set(MODES.map((mode) => modePreset(mode).protocol))];
 
 export async function swarm(
   argv: readonly string[],
   invocation = NPM_RUN,
-): Promise<string | Finding> {
+): Promise<string | CommandResult> {
   const language = languageOf(argv);
   const words = CLI_WORDS[language];
   const values = parsed(argv, words);
@@ -31,15 +39,21 @@ export async function swarm(
   if (values.help) return `${swarmUsage(invocation)}\n`;
   const json = values.json ?? false;
   if (values['list-bugs']) return listed(bugs(words), json);
-  if (values['list-promises']) return listed(promises(words), json);
-  const runs = whole(
+  if (values['list-promises']) return listed(properties(words), json);
+  const runs = integerOption(
     words,
     '--runs',
     values.runs ?? String(values.table ? TABLE_RUNS : RUNS),
     1,
     RUNS_MAX,
   );
-  const from = whole(words, '--from', values.from ?? '1', 0, Number.MAX_SAFE_INTEGER - runs);
+  const from = integerOption(
+    words,
+    '--from',
+    values.from ?? '1',
+    0,
+    Number.MAX_SAFE_INTEGER - runs,
+  );
   const named =
     values.bug &&
     choice(
@@ -57,17 +71,17 @@ export async function swarm(
     const bugs = BUGS.filter(
       (each) => (!bug || each === bug) && (!protocol || each.protocol === protocol),
     );
-    return table(bugs, from, runs, json, words);
+    return bugTable(bugs, from, runs, json, words);
   }
-  // The trouble that a mistake is found in, with the mistake or without.
-  const wrong = bug !== undefined && !values.sound;
-  const aimed = wrong ? bug.profile : sound(bug?.profile ?? ANYTHING);
+  // Use the bug's fault profile, with the bug injected unless `--sound` is given.
+  const injectBug = bug !== undefined && !values.sound;
+  const aimed = injectBug ? bug.profile : withoutBug(bug?.profile ?? DEFAULT_PROFILE);
   const modes = protocol ? modesOf(protocol) : aimed.modes;
-  const only = wrong ? bug.promise : undefined;
-  const asked = { profile: { ...aimed, modes }, from, runs, only, links: true };
-  const result = await swarmOf(asked, wrong && !values.all);
+  const only = injectBug ? bug.promise : undefined;
+  const request = { profile: { ...aimed, modes }, from, runs, only, links: true };
+  const result = await swarmOf(request, injectBug && !values.all);
   return {
-    text: json ? `${JSON.stringify(result)}\n` : told(result, words),
+    text: json ? `${JSON.stringify(result)}\n` : formatResult(result, words),
     code: result.firstFailure ? 1 : 0,
     complaint: null,
   };
@@ -111,12 +125,12 @@ const bugs = ({ mistakes }: CliWords) =>
     text: mistakes.list[name].text,
   }));
 
-const promises = ({ mistakes: says }: CliWords) =>
-  PROMISES.map(({ name, protocol, kind }) => ({
+const properties = ({ mistakes: messages }: CliWords) =>
+  SWARM_PROPERTIES.map(({ name, protocol, kind }) => ({
     name,
     protocol,
     kind,
-    text: says.promises[name as keyof typeof says.promises],
+    text: messages.promises[name as keyof typeof messages.promises],
   }));
 
 function listed(items: readonly Listed[], json: boolean): string {
@@ -127,10 +141,10 @@ function listed(items: readonly Listed[], json: boolean): string {
     .join('');
 }
 
-function told(result: Swarmed, { swarm: says, mistakes }: CliWords): string {
+function formatResult(result: SwarmResult, { swarm: messages, mistakes }: CliWords): string {
   const { runs, safetyViolations, livenessFailures, wallMs, firstFailure } = result;
   const lines = [
-    says.result({
+    messages.result({
       runs: String(runs),
       safety: String(safetyViolations),
       liveness: String(livenessFailures),
@@ -140,7 +154,7 @@ function told(result: Swarmed, { swarm: says, mistakes }: CliWords): string {
   if (firstFailure) {
     const { seed, promise, link } = firstFailure;
     const text = mistakes.promises[promise as keyof typeof mistakes.promises];
-    lines.push(says.first({ seed: String(seed), promise, text }), link ?? says.noLink);
+    lines.push(messages.first({ seed: String(seed), promise, text }), link ?? messages.noLink);
   }
   return `${lines.join('\n')}\n`;
 }

@@ -3,7 +3,7 @@ import { toJsonSchema } from '@valibot/to-json-schema';
 import { TIME_TEXT } from '../engine/index.ts';
 import { ownScenario, systemSchema } from '../engine/internal.ts';
 import type { SystemRecord } from '../engine/internal.ts';
-import { systemDescriptions, systemMeans, systemTitle } from '../words/cli/schema.ts';
+import { systemDescriptions, systemMeans, systemTitle } from '../i18n/cli/schema.ts';
 
 type Schema = Parameters<typeof toJsonSchema>[0];
 type Node = Record<string, unknown>;

@@ -1,4 +1,4 @@
-/** The runs of a system over all cores. What is told does not depend on which core was faster. */
+/** Runs a system's seeds on all cores. The result does not depend on thread scheduling. */
 import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { Worker, isMainThread, parentPort, workerData } from 'node:worker_threads';
@@ -7,13 +7,13 @@ import type { Borne } from '../engine/index.ts';
 import { distinct, measureClaims } from '../engine/internal.ts';
 import type { Claim, SystemRecord } from '../engine/internal.ts';
 
-/** One run of a system, and what each claim about it came to. */
+/** The values measured in one run, by claim id. */
 interface Measured {
   readonly seed: number;
   readonly values: ReadonlyMap<string, number>;
 }
 
-/** A worker's share: every so many-th of all runs. */
+/** One worker's runs: `first`, `first + step`, ... */
 interface Share {
   readonly kind: 'cap-local-systems';
   readonly system: SystemRecord;
@@ -23,18 +23,18 @@ interface Share {
   readonly step: number;
 }
 
-export interface Judged {
+export interface EvaluatedClaim {
   readonly claim: Claim;
   readonly borne: Borne;
 }
 
-/** Each claim beside what `runs` seeds from `from` on came to. */
+/** Evaluates each claim over `runs` seeds starting at `from`. */
 export async function claimsOf(
   { scenario, variants, readings, claims }: SystemRecord,
   from: number,
   runs: number,
-): Promise<Judged[]> {
-  // A built-in system also has a function for the page, which cannot be sent to a worker.
+): Promise<EvaluatedClaim[]> {
+  // Copy only the data: a built-in system also holds a function, which cannot be sent to a worker.
   const system = { scenario, variants, readings, claims };
   const step = availableParallelism();
   const shares = Array.from({ length: step }, (_, first) =>
@@ -60,7 +60,7 @@ function measure(share: Share): Promise<Measured[]> {
   });
 }
 
-// The bundle is also the worker's file: a worker only does its share.
+// Worker threads load this same bundle and only simulate their share of the runs.
 const share = workerData as Share | null;
 if (!isMainThread && share?.kind === 'cap-local-systems') {
   const setups = distinct(share.system.claims);

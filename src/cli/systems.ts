@@ -1,4 +1,4 @@
-/** `systems`: what each system claims to show, beside what its runs come to. */
+/** The `systems` command: compares each system's claims with measurements from its runs. */
 import { existsSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import {
@@ -11,36 +11,36 @@ import {
 } from '../engine/internal.ts';
 import type { Borne, Claim } from '../engine/index.ts';
 import type { SystemRecord, SystemText } from '../engine/internal.ts';
-import { systemText } from '../files/system-file.ts';
-import { LANGUAGES } from '../share/link.ts';
-import { CLI_WORDS } from '../words/cli/index.ts';
-import type { CliWords } from '../words/cli/index.ts';
-import { choice, languageOf, optionError, whole } from './options.ts';
+import { systemText } from '../scenario-io/system-file.ts';
+import { LINK_LANGUAGES } from '../share/link.ts';
+import { CLI_WORDS } from '../i18n/cli/index.ts';
+import type { CliWords } from '../i18n/cli/index.ts';
+import { choice, languageOf, optionError, integerOption } from './options.ts';
 import { fileRun } from './source.ts';
 import { claimsOf } from './systems-runs.ts';
 import { NPM_RUN, UsageError } from './usage.ts';
-import type { Finding, Invocation } from './usage.ts';
+import type { CommandResult, CommandPrefix } from './usage.ts';
 
-export const systemsUsage = (invocation: Invocation): string =>
+export const systemsUsage = (invocation: CommandPrefix): string =>
   `${invocation('systems')} [NAME | file.json] [--runs N] [--from SEED] [--print [--all-languages]] [--json] [--lang en|hi-Latn|hi] [--help]`;
 
 const RUNS = 20;
 const RUNS_MAX = 100_000;
 
-/** A claim as it is printed. */
+/** A claim and its measured result, as printed. */
 interface Row extends Pick<Claim, 'id' | 'run' | 'unit' | 'range'>, Borne {
-  /** Where the mean of 100 runs or more is claimed to lie, if more is claimed of it than the range. */
+  /** Claimed range for the mean of 100 or more runs, if the claim has one. */
   readonly meanRange?: Claim['mean'];
   readonly system: string;
   readonly runs: number;
   readonly says: string;
 }
 
-/** Exit code 1 if a claim does not hold. */
+/** Runs the `systems` command. The exit code is 1 if any claim fails. */
 export async function systems(
   argv: readonly string[],
   invocation = NPM_RUN,
-): Promise<string | Finding> {
+): Promise<string | CommandResult> {
   const language = languageOf(argv);
   const words = CLI_WORDS[language];
   const { values, positionals } = parsed(argv, words);
@@ -48,8 +48,14 @@ export async function systems(
   if (values.help) return `${systemsUsage(invocation)}\n`;
   if (positionals.length > 1)
     throw new UsageError(words.usage.oneScenario({ given: positionals.join(', ') }));
-  const runs = whole(words, '--runs', values.runs ?? String(RUNS), 1, RUNS_MAX);
-  const from = whole(words, '--from', values.from ?? '1', 0, Number.MAX_SAFE_INTEGER - runs);
+  const runs = integerOption(words, '--runs', values.runs ?? String(RUNS), 1, RUNS_MAX);
+  const from = integerOption(
+    words,
+    '--from',
+    values.from ?? '1',
+    0,
+    Number.MAX_SAFE_INTEGER - runs,
+  );
   const names = BUILT_IN_SYSTEMS.map(({ scenario }) => scenario.name);
   const [what] = positionals;
   const isFile =
@@ -57,10 +63,12 @@ export async function systems(
   const file = isFile ? fileRun(what, words) : null;
   const own = file && systemOf(file.run.scenario);
   if (file && !own) throw new UsageError(words.usage.noClaims({ path: what! }));
-  const asked = file || what === undefined ? null : choice(words, 'systems', what, names);
+  const requestedName = file || what === undefined ? null : choice(words, 'systems', what, names);
   const chosen = own
     ? [own.record]
-    : BUILT_IN_SYSTEMS.filter(({ scenario }) => asked === null || scenario.name === asked);
+    : BUILT_IN_SYSTEMS.filter(
+        ({ scenario }) => requestedName === null || scenario.name === requestedName,
+      );
   const warnings = file?.warnings.map(({ place, text }) =>
     words.warnings.line({ text: place + text }),
   );
@@ -72,7 +80,7 @@ export async function systems(
   if (values.print) {
     if (what === undefined || (values.runs ?? values.from) !== undefined)
       throw new UsageError(words.usage.printsSystem);
-    const languages = values['all-languages'] ? LANGUAGES : [language];
+    const languages = values['all-languages'] ? LINK_LANGUAGES : [language];
     const texts = languages.map(async (one) => [one, await textOf(chosen[0]!, one)] as const);
     const text = chosen[0]!.text ?? (isBuiltIn ? Object.fromEntries(await Promise.all(texts)) : {});
     return {
@@ -102,7 +110,7 @@ export async function systems(
     }
   }
   return {
-    text: values.json ? `${JSON.stringify(rows)}\n` : told(rows, words),
+    text: values.json ? `${JSON.stringify(rows)}\n` : formatRows(rows, words),
     code: rows.every(({ holds }) => holds) ? 0 : 1,
     complaint,
   };
@@ -147,11 +155,11 @@ const rounded = (value: number): string =>
 const PRINTED: Readonly<Record<Claim['unit'], (value: number) => string>> = {
   count: rounded,
   share: (value) => `${rounded(value * 100)} %`,
-  // One decimal would print a few microseconds as 0.
+  // With one decimal, a few microseconds would print as 0.
   ms: (value) => `${Math.abs(value) < 0.1 ? Number(value.toFixed(4)) : rounded(value)} ms`,
 };
 
-function told(rows: readonly Row[], { systems: says }: CliWords): string {
+function formatRows(rows: readonly Row[], { systems: says }: CliWords): string {
   return rows
     .map((row) => {
       const print = (value: number): string =>

@@ -1,15 +1,15 @@
-/** The same results for people: a few lines, no table wider than a terminal. */
+/** Formats `simulate` results as short text that fits a terminal. */
 import type { Scenario } from '../engine/index.ts';
-import type { CliWords } from '../words/cli/index.ts';
-import { differenceRows, findingRows, firstOf, reasonRows } from './findings-text.ts';
-import type { Many } from './many.ts';
-import type { Report } from './report.ts';
+import type { CliWords } from '../i18n/cli/index.ts';
+import { differenceRows, findingRows, truncatedList, reasonRows } from './findings-text.ts';
+import type { BatchReport } from './batch.ts';
+import type { RunReport } from './report.ts';
 
 const whole = new Intl.NumberFormat('en-IN', { maximumFractionDigits: 0 });
 const count = (value: number): string => whole.format(value);
 const percent = (share: number | null): string | null =>
   share === null ? null : `${(share * 100).toFixed(1)} %`;
-/** To the millisecond, without the zeros: dividing leaves tails like 12.674950999999998. */
+/** Formats as seconds, rounded to the millisecond to avoid float tails like 12.674950999999998. */
 const seconds = (millis: number): string => String(Math.round(millis) / 1000);
 const ms = (value: number | null): string => (value === null ? '-' : `${value.toFixed(1)} ms`);
 
@@ -31,7 +31,7 @@ export function listText(scenarios: readonly Scenario[], words: CliWords): strin
   );
 }
 
-export function reportText(report: Report, words: CliWords): string {
+export function reportText(report: RunReport, words: CliWords): string {
   const { operations, availability, consistency, messages } = report;
   const say = words.report;
   const share = (value: number | null): string => percent(value) ?? say.nothingAsked;
@@ -64,7 +64,7 @@ export function reportText(report: Report, words: CliWords): string {
         ? say.nothingAsked
         : `${share(availability.overall)}; ${places}`,
     ],
-    [say.story, story(report, words)],
+    [say.story, linearizabilityText(report, words)],
     ...uncheckedRows(report, words),
     [
       say.stale,
@@ -91,9 +91,9 @@ export function reportText(report: Report, words: CliWords): string {
   ]);
 }
 
-/** Whose, where they are not ours. */
+/** The report row that says a run uses upstream defaults; empty for other runs. */
 function defaults(
-  { asShipped, asShippedExcept = [] }: Report,
+  { asShipped, asShippedExcept = [] }: RunReport,
   { report }: CliWords,
 ): [string, string][] {
   if (!asShipped) return [];
@@ -101,9 +101,9 @@ function defaults(
   return [[report.defaults, own === '' ? report.asShipped : report.asShippedExcept({ own })]];
 }
 
-/** How long the replicas took after the last repair; without one, since when they are alike. */
+/** Describes convergence: the time taken since the last heal or restart, or else when it was reached. */
 function caughtUp(
-  { convergedAtMs, caughtUpMs, eventual }: Report['consistency'],
+  { convergedAtMs, caughtUpMs, eventual }: RunReport['consistency'],
   words: CliWords,
 ): string {
   if (convergedAtMs === null) {
@@ -114,21 +114,21 @@ function caughtUp(
     : words.report.agreeAfter({ millis: String(Math.round(caughtUpMs)) });
 }
 
-const isAllUnchecked = ({ consistency, operations }: Report): boolean =>
+const isAllUnchecked = ({ consistency, operations }: RunReport): boolean =>
   consistency.unchecked?.operations === operations.invoked;
 
-/** The keys that the verdict says nothing of. */
+/** The report row for keys that were not checked for linearizability. */
 function uncheckedRows(
-  { consistency: { unchecked } }: Report,
+  { consistency: { unchecked } }: RunReport,
   words: CliWords,
 ): [string, string][] {
   if (!unchecked) return [];
-  const what = { n: count(unchecked.operations), keys: firstOf(unchecked.keys, words, 3) };
+  const what = { n: count(unchecked.operations), keys: truncatedList(unchecked.keys, words, 3) };
   return [[words.report.unchecked, words.report.uncheckedAre(what)]];
 }
 
-/** The verdict, with the causes of what broke it. */
-function story(report: Report, words: CliWords): string {
+/** Formats the linearizability verdict, with violation counts by cause. */
+function linearizabilityText(report: RunReport, words: CliWords): string {
   const { consistency, operations } = report;
   const { none, noRegisters, okInPart, violated, unknown } = words.report.verdicts;
   if (operations.invoked === 0) return none;
@@ -163,15 +163,15 @@ const SHOWN = [
   'wallMs',
 ];
 
-/** `readings`: the names of those that are shown in place of the usual rows. */
-export function manyText(
-  many: Many,
+/** Formats a batch summary. `readings`, if given, replaces the default rows. */
+export function batchText(
+  batch: BatchReport,
   words: CliWords,
   readings: readonly string[] | null = null,
 ): string {
   const rows = (readings?.map((name) => `readings.${name}`) ?? SHOWN).flatMap(
     (name): [string, string][] => {
-      const summary = many.metrics[name];
+      const summary = batch.metrics[name];
       if (summary === undefined) return readings ? [[name, '-'.padStart(12)]] : [];
       const { mean, min, p50, max } = summary;
       const text = [mean, min, p50, max].map((value) => value.toFixed(3).padStart(12)).join('');
@@ -179,6 +179,6 @@ export function manyText(
     },
   );
   const head = ['mean', 'min', 'p50', 'max'].map((name) => name.padStart(12)).join('');
-  const title = words.report.runs({ ...many, runs: count(many.runs) });
+  const title = words.report.runs({ ...batch, runs: count(batch.runs) });
   return lines([[title, ''], ['', head], ...rows]);
 }

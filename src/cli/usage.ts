@@ -1,8 +1,8 @@
-/** Bad input: one clear line on stderr for each thing that is wrong, exit code 2. */
+/** Invalid input. Printed to stderr, one line per problem, with exit code 2. */
 import type { Problem } from '../engine/index.ts';
 import type { LinkProblem } from '../share/link.ts';
-import type { CliWords } from '../words/cli/index.ts';
-import { problemText } from '../words/problems.ts';
+import type { CliWords } from '../i18n/cli/index.ts';
+import { problemText } from '../i18n/problems.ts';
 
 export class UsageError extends Error {
   readonly others: readonly string[];
@@ -13,26 +13,26 @@ export class UsageError extends Error {
   }
 }
 
-/** A result that says by its exit code what was found. */
-export interface Finding {
+/** A command's output together with its exit code. */
+export interface CommandResult {
   readonly text: string;
   readonly code: number;
-  /** For stderr: what of the input could not be used, or is hardly meant; null: nothing. */
+  /** Text for stderr about unusable or suspicious input, or null. */
   readonly complaint: string | null;
 }
 
-/** What a user types to start a command, up to its options: usage texts begin with it. */
-export type Invocation = (command: string) => string;
+/** Returns what the user types to start `command`, for use in usage texts. */
+export type CommandPrefix = (command: string) => string;
 
-/** In the repository. */
-export const NPM_RUN: Invocation = (command) => `npm run --silent ${command} --`;
+/** How commands are started inside the repository. */
+export const NPM_RUN: CommandPrefix = (command) => `npm run --silent ${command} --`;
 
-/** The sentence of a problem, in the chosen language; the field is named as in the file. */
+/** Formats a problem in the chosen language, naming the field as the file does. */
 export function problemLine({ problems }: CliWords, problem: Problem | LinkProblem): string {
   const { kind, parameters } = problem;
   const field = 'path' in problem ? problem.path : problem.field;
   return forTerminal(problemText(problems, { kind, field, parameters }));
 }
 
-/** Spaces that do not break are for pages: here somebody may search for what was said. */
+/** Replaces non-breaking spaces, so that terminal output can be searched. */
 export const forTerminal = (text: string): string => text.replaceAll('\u00a0', ' ');

@@ -1,19 +1,25 @@
-/** What is simulated, but hardly as it was meant: told on stderr, and in `warnings` of `--json`. */
-import { AS_SHIPPED, modeOf, resolveService, ruleOf, writtenScenario } from '../engine/index.ts';
+/** Warnings about valid input that is probably unintended. Printed on stderr and in `--json`. */
+import {
+  AS_SHIPPED,
+  modeOf,
+  resolveService,
+  modePreset,
+  writtenScenario,
+} from '../engine/index.ts';
 import type { Micros, Run, Scenario } from '../engine/index.ts';
-import { doubtsOf } from '../files/doubts.ts';
-import type { Doubt } from '../files/doubts.ts';
-import type { CliWords } from '../words/cli/index.ts';
-import { exactSeconds } from '../words/format.ts';
-import { doubtText } from '../words/problems.ts';
+import { scenarioWarnings } from '../scenario-io/warnings.ts';
+import type { ScenarioWarning } from '../scenario-io/warnings.ts';
+import type { CliWords } from '../i18n/cli/index.ts';
+import { exactSeconds } from '../i18n/format.ts';
+import { fileWarningText } from '../i18n/problems.ts';
 import type { SimulateOptions } from './options.ts';
 import type { Source, Warning } from './source.ts';
 import { forTerminal } from './usage.ts';
 
-/** Doubts that are told one by one. */
-const MOST_DOUBTS = 3;
+/** Maximum number of scenario warnings listed individually. */
+const MAX_LISTED_WARNINGS = 3;
 
-/** Of a run that resolves to `scenario` and is simulated until `end`. */
+/** Collects the warnings for a run that resolves to `scenario` and is simulated until `end`. */
 export function warningsOf(
   run: Run,
   scenario: Scenario,
@@ -22,14 +28,14 @@ export function warningsOf(
   source: Source,
   words: CliWords,
 ): readonly Warning[] {
-  const doubts = doubtsIn(run);
-  // Whatever `--set` brought stands in no file.
-  const own = new Set(doubtsIn(source.run).map(({ path }) => path));
-  const told = doubts.slice(0, MOST_DOUBTS).map((doubt) => ({
-    text: `${doubt.path}: ${forTerminal(doubtText(words.problems, doubt))}`,
-    place: own.has(doubt.path) ? source.place(run, doubt.path) : '',
+  const scenarioWarnings = scenarioWarningsIn(run);
+  // Warnings caused by `--set` have no location in a file.
+  const own = new Set(scenarioWarningsIn(source.run).map(({ path }) => path));
+  const listed = scenarioWarnings.slice(0, MAX_LISTED_WARNINGS).map((warning) => ({
+    text: `${warning.path}: ${forTerminal(fileWarningText(words.problems, warning))}`,
+    place: own.has(warning.path) ? source.place(run, warning.path) : '',
   }));
-  const more = doubts.length - told.length;
+  const more = scenarioWarnings.length - listed.length;
   const others = [
     ...(more > 0 ? [words.warnings.more({ n: String(more) })] : []),
     ...modeIgnored(run, options, words),
@@ -39,23 +45,23 @@ export function warningsOf(
       : []),
     ...sharesIgnored(scenario, words),
   ];
-  return [...source.warnings, ...told, ...others.map((text) => ({ text, place: '' }))];
+  return [...source.warnings, ...listed, ...others.map((text) => ({ text, place: '' }))];
 }
 
-function doubtsIn(run: Run): readonly Doubt[] {
+function scenarioWarningsIn(run: Run): readonly ScenarioWarning[] {
   const written = writtenScenario(run);
-  return written.ok ? doubtsOf(written.value) : [];
+  return written.ok ? scenarioWarnings(written.value) : [];
 }
 
 const LEVELS = ['read', 'write', 'quorum', 'readRepair'] as const;
 
-/** What `--mode` leaves as it is: levels that a service sets itself, and whoever may not switch. */
+/** Warns about what `--mode` does not change: non-switchable services and explicit consistency levels. */
 function modeIgnored(
   run: Run,
   { mode, settings }: SimulateOptions,
   { warnings }: CliWords,
 ): string[] {
-  // What the originals' defaults bring no service has set.
+  // Turn off upstream defaults, so that their levels do not count as set by the service.
   const ours = [...run.settings, { path: AS_SHIPPED, value: false }];
   const written = writtenScenario({ ...run, settings: ours });
   if (mode === null || !written.ok) return [];
@@ -64,9 +70,9 @@ function modeIgnored(
   if (services.length === 0) {
     return modeOf(scenario) === mode ? [] : [warnings.notSwitchable({ mode })];
   }
-  if (ruleOf(mode).numbers === 'none') return [];
+  if (modePreset(mode).numbers === 'none') return [];
   const byOption = new Set(settings.map(({ path }) => path));
-  const kept = services.flatMap(([id, service]) => {
+  const explicitLevels = services.flatMap(([id, service]) => {
     const { hosts, initial } = service;
     const [own, preset] = [service, { mode, hosts, initial }].map((each) =>
       resolveService(id, each),
@@ -75,12 +81,12 @@ function modeIgnored(
       .map((level) => [`services.${id}.${level}`, own![level]] as const)
       .filter(([path]) => !byOption.has(path));
   });
-  if (kept.length === 0) return [];
-  const fields = kept.map(([path, value]) => `${path}=${value}`).join(', ');
+  if (explicitLevels.length === 0) return [];
+  const fields = explicitLevels.map(([path, value]) => `${path}=${value}`).join(', ');
   return [warnings.ownLevels({ mode, fields })];
 }
 
-/** Acts of hands that come after the end, and of a story that goes on behind its own. */
+/** Warns about interventions after `end`, including timeline entries past the scenario's duration. */
 function leftOut(run: Run, scenario: Scenario, end: Micros, { warnings }: CliWords): string[] {
   const beyond = scenario.timeline.filter(({ at }) => at > scenario.duration);
   const late = [...beyond, ...run.interventions].filter(({ at }) => at > end);
@@ -89,7 +95,7 @@ function leftOut(run: Run, scenario: Scenario, end: Micros, { warnings }: CliWor
   return [warnings.leftOut({ n: String(late.length), end: exactSeconds(end), last })];
 }
 
-/** Ledgers that are said to be shared out, and overwrite each other all the same. */
+/** Warns about keys with `limit: 'share'` whose replicas overwrite instead of merging. */
 function sharesIgnored({ services }: Scenario, { findings }: CliWords): string[] {
   return Object.entries(services).flatMap(([id, { keys = {} }]) =>
     Object.entries(keys)

@@ -1,4 +1,4 @@
-/** What the page and the command line use beyond index.ts. Unlike that, it may change in any release. */
+/** Engine exports for the UI and the CLI that, unlike index.ts, may change in any release. */
 export { COMMON_READINGS, simulationFor, valuesOf } from './reading/evaluate.ts';
 export type { Readings } from './reading/types.ts';
 export type { FlowsSeen, Link, Trail, TrailCall } from './scenario/flows-seen.ts';
@@ -35,6 +35,6 @@ export type { OtherRuns } from './reading/evaluate.ts';
 export type { NamedReading, Reading, Result } from './reading/types.ts';
 export { PLACEHOLDER, loadText, readingsIn, textIn } from './systems/text.ts';
 export type { SystemText } from './systems/text.ts';
-export { bankOf } from './data/record.ts';
-export { wishOf } from './model.ts';
-export { isSame } from './scenario/same.ts';
+export { bankOf } from './datatypes/record.ts';
+export { parentOperation } from './model.ts';
+export { isSameRunPart } from './scenario/same.ts';

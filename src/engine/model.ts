@@ -1,33 +1,32 @@
 /**
- * The types everything in the engine is made of: identities, values, operations, replies, and the
- * protocol interface. Types and tiny pure functions only; importable by
- * every engine folder; imports nothing.
+ * The engine's core types: ids, values, operations, replies and the protocol interface. Imports nothing, so every
+ * engine folder may import it.
  *
- * A protocol is a pure state machine. `step` mutates its own state and records effects; the kernel
- * carries them out. A step never sees dice, the network, another replica or the true time.
+ * A protocol is a pure state machine: `step` mutates its own state and records effects, which the kernel applies.
+ * A step never sees randomness, the network, other replicas or the true time.
  */
 
-/** Model time or a duration, in whole microseconds. */
+/** A simulated time or duration, in whole microseconds. */
 export type Micros = number;
 /** Index of a replica inside its service (0-based, in the order of `service.hosts`). */
 export type ReplicaId = number;
 /** Index of a client in the scenario (0-based). */
 export type ClientId = number;
-/** A record's name inside a service, e.g. "wallet". */
+/** The name of a record within a service, such as "wallet". */
 export type Key = string;
 /**
- * Identity of an operation, unique in a run: `operationId(client, ordinal)`. A write's id is also
- * the identity of the version it makes, so checkers compare ids and phones show data.
+ * An operation's id, unique in a run. A write's id also identifies the version that it creates, so checkers
+ * compare ids rather than data.
  */
 export type OperationId = number;
 /** Identity of a version: the id of the operation that wrote it; `INITIAL` for the initial value. */
 export type VersionId = OperationId;
 
-/** The version that was there before any operation. */
+/** Id of the version that exists before any operation. */
 export const INITIAL: VersionId = 0;
 const ORDINALS = 2 ** 24;
 
-/** Packs (client, ordinal); ordinals count from 0 for each client. Never 0. */
+/** Packs a client index and its 0-based operation number into an id, which is never 0. */
 export function operationId(client: ClientId, ordinal: number): OperationId {
   return (client + 1) * ORDINALS + ordinal;
 }
@@ -37,86 +36,85 @@ export function clientOf(id: OperationId): ClientId {
 }
 /** The operation's ordinal among its client's operations. */
 export function ordinalOf(id: OperationId): number {
-  // Ids are beyond 32 bits, where a remainder costs many times a division.
+  // Ids exceed 32 bits, where `%` is many times slower than division.
   return id - Math.floor(id / ORDINALS) * ORDINALS;
 }
 
-/** Beyond all people: who calls another service for a person's wish has an index of its own above this. */
+/** Client indices from this value up are reserved for services that call other services. */
 export const CALLERS = 2 ** 20;
-/** Ids that serve one wish. */
+/** Number of call ids reserved for each client operation. */
 export const STEPS = 16;
 
-/** The operation of a client that an id is about: itself, or the wish that a service carries out by steps. */
-export function wishOf(id: OperationId): OperationId {
-  return id < FIRST_CALL ? id : wishOfCall(id);
+/** Returns the client operation behind a service-to-service call. Other ids are returned unchanged. */
+export function parentOperation(id: OperationId): OperationId {
+  return id < FIRST_CALL ? id : parentOfCall(id);
 }
 
 const FIRST_CALL = (CALLERS + 1) * ORDINALS;
-const wishOfCall = (id: OperationId): OperationId =>
+const parentOfCall = (id: OperationId): OperationId =>
   operationId(clientOf(id) % CALLERS, Math.floor(ordinalOf(id) / STEPS));
 
 /**
- * The same time, as an integer where it fits one. V8 keeps a field that has once been given a whole number in
- * floating point that way, in a box of its own in every object of that shape, and what is worked out from it
- * spreads that: a single such time would make every message and record a third larger.
+ * Converts a time to a V8 small integer if it fits. One float-typed value boxes that field in every object of the
+ * same shape and spreads to derived values, making messages and records a third larger.
  */
 export const unboxed = (time: Micros): Micros => ((time | 0) === time ? time | 0 : time);
 
-/** `list` with one more item, as long as it has to be: `[...list, item]` takes room for many more. */
+/** Returns `list` plus `item` in an array of exact size; `[...list, item]` over-allocates. */
 export function appended<T>(list: readonly T[], item: T): readonly T[] {
   return list.length === 0 ? [item] : list.toSpliced(list.length, 0, item);
 }
 
-/** Plain data that is never changed once it is there. */
+/** Immutable JSON data. */
 export type Json =
   null | boolean | number | string | readonly Json[] | { readonly [name: string]: Json };
 
-/** What is in a version: payload, never identity. */
+/** A version's payload, without its id. */
 export interface Content {
-  /** The one number that stands for it, whole rupees of a wallet; null = absent or deleted. */
+  /** The numeric value, such as a wallet's balance in whole rupees. Null if absent or deleted. */
   readonly data: number | null;
-  /** The state of a kind of data that is more than its number; absent where the number is all. */
+  /** Structured state, for data types that are more than a number. Absent otherwise. */
   readonly is?: Json;
 }
 
-/** Whether its number is all there is in it. Such a one is copied without a spread, which is many times slower. */
+/** True if the content has only `data`, so it can be copied without a much slower spread. */
 export const isBare = (content: Content): boolean => content.is === undefined && !('id' in content);
 
-/** What a key holds. */
+/** The value of a key: its content and version id. */
 export interface Value extends Content {
   readonly id: VersionId;
   /**
-   * Of a content that was merged: a hash of all changes it has taken in. Its `id` is only the latest of them,
-   * and two copies may have that and differ.
+   * For a CRDT: a hash of all merged changes. `id` names only the latest change, so two replicas can share an `id`
+   * and still differ.
    */
   readonly mark?: number;
 }
 
-/** What a client asks of a key. An `update` is read-modify-write as ONE operation. */
+/** A client operation on a key. An `update` is a read-modify-write recorded as a single operation. */
 export type Operation =
   | { readonly f: 'read'; readonly key: Key }
-  /** `null` removes: what is left is a version like any other, and reads as nothing. */
+  /** A blind write. Null `data` deletes the key by writing a tombstone version. */
   | ({ readonly f: 'write'; readonly key: Key } & Content)
   | { readonly f: 'update'; readonly key: Key; readonly change: Change }
   | { readonly f: 'cas'; readonly key: Key; readonly expected: VersionId; readonly data: number };
 
-/** How an update turns the state it saw into the next one. */
+/** The modification that an update applies to the state it read. */
 export type Change =
-  /** Pay `amount` rupees out of the balance; declined when it would go below zero. */
+  /** Subtracts `amount` rupees; declined if the balance would go below zero. */
   | { readonly kind: 'pay'; readonly amount: number }
-  /** Add `amount` (may be negative); never declined. */
+  /** Adds `amount`, which may be negative; never declined. */
   | { readonly kind: 'add'; readonly amount: number }
-  /** What else the key's kind of data takes: one of its `acts`. */
-  | { readonly kind: 'act'; readonly name: string; readonly fields: Fields };
+  /** An operation specific to the key's data type, named in that type's `acts`. */
+  | { readonly kind: 'act'; readonly name: string; readonly fields: ChangeFields };
 
-/** Rupees that a change adds or takes; an act has none. */
+/** The rupees that a change adds or subtracts; 0 for kind `act`. */
 export const amountOf = (change: Change | Replacement): number =>
   change.kind === 'act' ? 0 : change.amount;
 
-/** What an act says: texts and whole numbers by the names that the kind gives them. */
-export type Fields = Readonly<Record<string, string | number>>;
+/** The named string and integer arguments of a data-type-specific change. */
+export type ChangeFields = Readonly<Record<string, string | number>>;
 
-/** By hand: `amount`, whatever was there. Asked for as a `write`. */
+/** A manual request to overwrite the value with `amount`. Sent as a `write`. */
 export interface Replacement {
   readonly kind: 'set';
   readonly amount: number;
@@ -127,69 +125,71 @@ export interface Request {
   readonly id: OperationId;
   readonly client: ClientId;
   readonly op: Operation;
-  /** With an act: what its client saw last of the key, if anything. */
+  /** For a change of kind `act`: the content that the client last saw for the key, if any. */
   readonly shown?: Content;
 }
 
-/** ok | declined (an answer: no) | failed (refused before any effect) | unknown. */
+/**
+ * `declined`: processed and answered with no. `failed`: refused before any effect. `unknown`: may or may not take
+ * effect.
+ */
 export type Outcome = 'ok' | 'declined' | 'failed' | 'unknown';
 
-/** Why an operation failed or is unknown. Closed list: words/ has a sentence for each. */
+/** The reason for an outcome other than `ok`. Each needs a sentence in i18n/. */
 export type Why =
-  | 'no-leader' //        Raft: this replica knows no leader and could not gather a majority.
-  | 'stepped-down' //     Raft: the leader lost its majority (reads: failed; appended writes: unknown).
-  | 'no-quorum' //        Dynamo: too few live replicas known before sending.
-  | 'too-old' //          Dynamo: what this copy knows may be older than its service lets it tell.
-  | 'timed-out' //        No answer before the deadline, or too few acknowledgements in time.
+  | 'no-leader' // Raft: this replica knows no leader and cannot reach a majority.
+  | 'stepped-down' // Raft: the leader lost its majority (reads fail; appended writes are unknown).
+  | 'no-quorum' // Dynamo: too few replicas were believed alive before sending.
+  | 'too-old' // Dynamo: the replica's data may be older than the service's staleness bound.
+  | 'timed-out' // No reply, or too few acknowledgements, before the deadline.
   | 'overload' //         A bounded queue was full.
-  | 'mismatch' //         cas: another version was there.
-  | 'insufficient' //     declined: not enough balance.
-  | 'partition-limit' //  The money may be there, but no more may be approved without replicas that are out of reach.
-  | 'share-limit' //      There may be enough in all, but not in this replica's share.
-  | 'size-limit' //       The key holds as much as the simulator keeps of its kind; `Reply.limit` says how much.
-  | 'returned' //         declined: somebody else did not do their part; what was done for it is undone.
+  | 'mismatch' // Compare-and-set found a different version.
+  | 'insufficient' // Declined: the balance is too low.
+  | 'partition-limit' // The limit on approvals without the unreachable replicas is used up.
+  | 'share-limit' // This replica's share is too small, though the total may be enough.
+  | 'size-limit' // The key has reached the simulator's size limit, given in `Reply.limit`.
+  | 'returned' // Declined: another service did not do its part, and the request was rolled back.
   | 'unsupported'
-  | 'switched' //         The service was given another mode before it had answered.
-  | 'breaker-open' //     A service that it needs has timed out lately, so new requests are refused.
-  | 'replica-down'; //    The client's replica was crashed or did not accept the connection.
+  | 'switched' // The service switched mode before it replied.
+  | 'breaker-open' // The circuit breaker is open because a required service timed out recently.
+  | 'replica-down'; // The client's replica was down or refused the connection.
 
-/** A replica's answer to a request. */
+/** A replica's reply to a client request. */
 export interface Reply {
   readonly outcome: Outcome;
   readonly why?: Why;
-  /** The version a read returned, or an update / cas / declined update saw. */
+  /** The version that a read returned, or that an update or compare-and-set read. */
   readonly seen?: Value;
-  /** The data an acknowledged write or update left behind (its version id is the request id). */
+  /** The data written by an acknowledged write or update. Its version id is the request id. */
   readonly data?: number;
   readonly is?: Json;
-  /** A read where answers say it: how old it may have been when it left; absent = the copy could not say. */
+  /** Upper bound on a read's staleness when the reply was sent. Absent if disabled or unknown. */
   readonly age?: Micros;
-  /** Replicas of the service whose state this answer rests on (for causes; never shown to checkers). */
+  /** The replicas whose state this reply is based on. Used to find causes; hidden from checkers. */
   readonly answeredBy: readonly ReplicaId[];
-  /** failed for lack of a majority / quorum: how many could be reached, of how many, needed. */
+  /** On failure for lack of a quorum: the replicas reached, the total, and the number needed. */
   readonly gathered?: { readonly have: number; readonly of: number; readonly need: number };
-  /** failed for `size-limit`: how many entries the key can hold. */
+  /** On failure with `size-limit`: the number of entries that the key can hold. */
   readonly limit?: number;
 }
 
-/** What a message is for: its shape on the map and its weather key. */
+/** A message's purpose. Determines its shape on the map and keys its random delay and loss. */
 export type MessageClass = 'request' | 'copy' | 'vote' | 'answer' | 'beat' | 'repair';
 
 export interface ProtocolTypes {
   State: object;
   Config: object;
-  /** What survives a crash, appended one by one. */
+  /** A journal record. The journal is append-only and survives crashes. */
   Record: { readonly kind: string };
   Timer: string;
   Message: { readonly kind: string };
-  /** Why a step acted: kind + parameters, never a sentence. */
+  /** The recorded reason for a step: a kind and parameters, never display text. */
   Note: { readonly kind: string };
 }
 
 /**
- * Everything that can happen to a replica; nothing else may change its state. `now` is the replica's
- * clock, which may be skewed and may jump: versions are stamped with it. `steady` never jumps: spans
- * of time are measured with it, as systems measure them on a monotonic clock; absent, it is `now`.
+ * An input to a replica, the only way its state may change. `now` is its wall clock, which stamps versions and may
+ * be skewed or jump. `steady` is its monotonic clock, for durations; it defaults to `now`.
  */
 export type Input<T extends ProtocolTypes> =
   | { readonly kind: 'started'; readonly now: Micros; readonly steady?: Micros }
@@ -213,16 +213,16 @@ export type Input<T extends ProtocolTypes> =
       readonly request: Request;
     }
   | {
-      /** An operator says which replicas shall decide from now on. */
+      /** An operator's request to change the voting members. */
       readonly kind: 'configure';
       readonly now: Micros;
       readonly steady?: Micros;
       readonly members: readonly ReplicaId[];
-      /** Above 0; a later word of the operator has a greater one. */
+      /** Positive sequence number. A later request has a higher one. */
       readonly order: number;
     }
   | {
-      /** Another service answers a call. */
+      /** Another service's reply to a call. */
       readonly kind: 'returned';
       readonly now: Micros;
       readonly steady?: Micros;
@@ -230,147 +230,137 @@ export type Input<T extends ProtocolTypes> =
       readonly reply: Reply;
     }
   | {
-      /** The disk has what `persistMeanwhile` gave it, up to this record. */
+      /** The disk has synced the `persistMeanwhile` records up to this one. */
       readonly kind: 'synced';
       readonly now: Micros;
       readonly steady?: Micros;
       readonly record: T['Record'];
     };
 
-/** Where a step records its effects. They leave in the order recorded, once the step returns. */
+/** Collects a step's effects. The kernel applies them in order after the step returns. */
 export interface Out<T extends ProtocolTypes> {
   send(to: ReplicaId, message: T['Message']): void;
-  /** (Re)arms a named timer; the kernel draws uniformly from [min, max]. Acts at once. */
+  /** Starts or restarts a named timer, with a delay uniform in [min, max]. Does not wait for the disk. */
   setTimer(timer: T['Timer'], min: Micros, max: Micros): void;
   cancelTimer(timer: T['Timer']): void;
-  /** Answers a request received by `invoke` at this replica. A second answer is ignored. */
+  /** Replies to a request that this replica received by `invoke`. A second reply is ignored. */
   respond(id: OperationId, reply: Reply): void;
   /**
-   * Appends to the replica's journal. Effects recorded after a record with wait = true leave only
-   * once the disk has synced it. wait = false is a periodic commit log: a crash may lose it.
-   * A record with `kind: 'snapshot'` lets the kernel drop all records before it.
+   * Appends to the replica's journal. If `wait` is true, later effects are delayed until the disk has synced the
+   * record. If false (a periodic commit log), a crash may lose it. A record of kind 'snapshot' lets the kernel
+   * drop all earlier records.
    */
   persist(record: T['Record'], wait?: boolean): void;
   /**
-   * Appends to the journal as well, but no effect waits for it. True: the disk takes no time, and has it
-   * before anything leaves. False: the input `synced` follows once it has.
+   * Appends to the journal without delaying any effect. Returns true if the disk is instant and has already
+   * synced; otherwise a `synced` input follows.
    */
   persistMeanwhile(record: T['Record']): boolean;
   note(note: T['Note']): void;
   /**
-   * Asks another service, as a client does; the input `returned` follows if the answer comes. Attempts count
-   * from 0: each asks the next of its copies, the nearest first. `era`: tells those attempts from earlier ones of
-   * the same numbers.
+   * Calls another service as a client. A reply arrives as a `returned` input. Each `attempt` (from 0) tries that
+   * service's next replica, nearest first. `era` distinguishes attempts that reuse a number.
    */
   call(service: string, request: Request, attempt: number, era: number): void;
 }
 
-/** What signs, the inspector and the measures may know about a replica. */
+/** The replica state exposed to value labels, the inspector and the measures. */
 export interface ReplicaFacts {
   readonly role: 'leader' | 'follower' | 'candidate' | 'member';
   readonly term: number;
   readonly commitIndex: number;
   readonly lastApplied: number;
   readonly lastLogIndex: number;
-  /** Hints waiting here for an absent replica. */
+  /** Number of hints stored here for other replicas. */
   readonly hints: number;
 }
 
-/** A copy of a version on its way to, or held for, `owner` (hints) as the measures see it. */
+/** A stored version or hint, in the protocol-independent form that the measures use. */
 export interface HeldVersion {
   readonly key: Key;
   readonly value: Value;
-  /** Conflict rule rank: a greater stamp supersedes. Raft: log index. Dynamo: LWW (time, replica). */
+  /** Rank for conflict resolution; the greater wins. Raft: log index. Dynamo: LWW (time, replica). */
   readonly stamp: readonly [number, number];
-  /** The version an update or cas was made from, where the protocol keeps it. */
+  /** The version that an update or compare-and-set read, if the protocol records it. */
   readonly seen?: Value | null;
-  /** Of a content that merges: by replica, its latest change that is in it. Then the stamp ranks nothing. */
+  /** For a CRDT: the version vector of the merged changes. If present, `stamp` is not a rank. */
   readonly merged?: readonly number[];
 }
 
-/** More than half of every group decide together; two groups are on their way from one to the other. */
-export interface Deciders {
+/** A decision needs a majority of every group. There are two groups during joint consensus. */
+export interface VoterGroups {
   readonly groups: readonly (readonly ReplicaId[])[];
-  /** Of two that replicas know, the one with the greater `since` is in force. */
+  /** Orders configurations: the one with the greater value is newer. */
   readonly since: number;
 }
 
-/**
- * How copies agree. log: whoever has applied more of one log is ahead, and what is in it stays. versions:
- * of each key the newer version wins, whoever wrote it.
- */
+/** How replicas agree. `log`: they apply one shared log. `versions`: the newer version of each key wins. */
 export type AgreesBy = 'log' | 'versions';
 
-/** What may be known of a protocol by those who run none of its code. */
-export interface Answering {
+/** A protocol's identity, for code that does not run the protocol. */
+export interface ProtocolInfo {
   readonly name: string;
   readonly agreesBy: AgreesBy;
 }
 
-export interface Protocol<T extends ProtocolTypes> extends Answering {
-  /** Rebuilds a replica from its journal (empty on the first start). Then gets `started`. */
+export interface Protocol<T extends ProtocolTypes> extends ProtocolInfo {
+  /** Rebuilds a replica from its journal (empty on first start). A `started` input follows. */
   boot(self: ReplicaId, config: T['Config'], journal: readonly T['Record'][]): T['State'];
-  /** Mutates `state`, nothing else, and records effects. */
+  /** Processes one input. Mutates only `state`, and records effects in `out`. */
   step(state: T['State'], input: Input<T>, config: T['Config'], out: Out<T>): void;
-  /** Copies the containers; shares the readonly values inside. */
+  /** Copies the state's containers and shares the immutable values inside them. */
   clone(state: T['State']): T['State'];
-  /** Modelled size on the wire, in bytes. */
+  /** The message's modelled size on the wire, in bytes. */
   bytes(message: T['Message']): number;
   messageClass(message: T['Message']): MessageClass;
   /**
-   * How long a host that takes `unit` for a request works on a message; 0 = it goes past the queue.
-   * Absent: `unit` for each.
+   * Processing time for a message on a host that takes `unit` per request; 0 bypasses the queue. Defaults to
+   * `unit`.
    */
   serviceMicros?(message: T['Message'], unit: Micros): Micros;
-  /** What a host whose queue is full sends back for a message it did not take; null = nothing. */
+  /** The reply to send when a full queue rejects this message; null for none. */
   refusal?(message: T['Message']): T['Message'] | null;
   /**
-   * Whether a message must never be delivered twice: a client's request passed on, or what came of it.
-   * Were one copy refused and the other carried out, "failed" would be untrue. Absent: any may be doubled.
+   * True if the network must not duplicate this message (a forwarded request or its reply): if one copy were
+   * refused and the other applied, "failed" would be wrong. By default any message may be duplicated.
    */
   once?(message: T['Message']): boolean;
-  /** Versions whose payload this message carries (for causes of staleness). Usually empty. */
+  /** The versions that this message carries, for finding the causes of stale reads. Usually empty. */
   carries(message: T['Message']): readonly VersionId[];
   /** The client operation this message serves, or 0 (heartbeats, votes, background repair). */
   serves(message: T['Message']): OperationId;
   /**
-   * The numbers among a message's own fields, in their order, `true` as 1: what the trace takes of it. Only
-   * for speed: null or absent, the trace looks for them.
+   * Optional fast path for the trace hash: the message's top-level numbers in order, with `true` as 1. If null or
+   * absent, the trace finds them itself.
    */
   numbers?(message: T['Message']): readonly number[] | null;
   facts(state: T['State']): ReplicaFacts;
-  /** Whether this replica keeps a copy of the key for itself. */
+  /** True if this replica owns the key, so stores it other than as a hint. */
   responsible(state: T['State'], key: Key): boolean;
-  /** Of whom a majority is counted, as far as this replica knows. Raft: who votes. Dynamo: the key's copies. */
-  deciders(state: T['State'], key: Key): Deciders;
+  /** The replicas that count towards a majority, as known here. Raft: the voters. Dynamo: the key's owners. */
+  deciders(state: T['State'], key: Key): VoterGroups;
   /** The value a key has on this replica (Raft: applied; Dynamo: local store). */
   held(state: T['State'], key: Key): Value;
-  /** Keys whose `held` the last step changed. Absent: any may have. */
+  /** The keys whose value the last step changed. If absent, any key may have changed. */
   changed?(state: T['State']): readonly Key[];
-  /** Everything this replica holds for itself (Raft: applied state; Dynamo: store). */
+  /** All versions that this replica holds, excluding hints (Raft: applied state; Dynamo: store). */
   versions(state: T['State']): readonly HeldVersion[];
-  /** The one of them that is of this key, where it is quicker to find than to list all. */
+  /** Optional fast lookup of one key's entry in `versions`. */
   versionOf?(state: T['State'], key: Key): HeldVersion | undefined;
   /** Hints kept here for others, with their intended owner. Raft: none. */
   hintsFor(
     state: T['State'],
   ): readonly { readonly owner: ReplicaId; readonly version: HeldVersion }[];
-  /** Who is to decide in the end, as far as this replica knows. Absent: no operator can say. */
+  /** The target membership, as known to this replica. Absent if the protocol cannot be reconfigured. */
   wanted?(state: T['State']): readonly ReplicaId[];
 }
 
-/**
- * What Raft replicates. Raft is generic over it and never hard-codes a register. `apply` must be
- * deterministic and total; it mutates `state`.
- */
+/** The state machine that Raft replicates. `apply` mutates `state` and must be deterministic and total. */
 export interface StateMachine<S extends object = object> {
   initial(): S;
-  /** Whether it knows by itself what it has done already and what it said: then no session has to. */
+  /** True if the state machine deduplicates this request itself, so no client session is needed. */
   remembers?(request: Request): boolean;
-  /**
-   * Applies the command at log index `index`, which the leader of `term` wrote there; the reply's `answeredBy`
-   * is filled by Raft.
-   */
+  /** Applies the command logged at `index` in `term`. Raft fills in the reply's `answeredBy`. */
   apply(state: S, request: Request, index: number, term: number): Reply;
   /** Answers a read-only operation from the applied state. */
   read(state: S, op: Operation): Reply;
@@ -379,6 +369,6 @@ export interface StateMachine<S extends object = object> {
   snapshot(state: S): unknown;
   restore(snapshot: unknown): S;
   versions(state: S): readonly HeldVersion[];
-  /** As that of a protocol. */
+  /** Optional fast lookup of one key's entry in `versions`. */
   versionOf?(state: S, key: Key): HeldVersion | undefined;
 }

@@ -1,10 +1,10 @@
-/** Text <-> the characters a URL fragment may carry, compressed, with every size bounded first. */
+/** Compression and base64url encoding for URL fragments, with size limits. */
 import { Inflate, deflateSync, strFromU8, strToU8 } from 'fflate';
 
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
 const VALUE = new Map(Array.from(ALPHABET, (letter, value) => [letter, value]));
 
-/** Compressed bytes pushed at a time: one step can inflate to about 1,000 times as many. */
+/** Compressed bytes inflated per step. A step can produce about 1,000 times as many. */
 const STEP = 1024;
 
 export function toBase64Url(bytes: Uint8Array): string {
@@ -22,7 +22,7 @@ export function toBase64Url(bytes: Uint8Array): string {
   return bits > 0 ? text + ALPHABET[(held << (6 - bits)) & 63]! : text;
 }
 
-/** Null when a character does not belong. */
+/** Returns null if the text has a character outside the alphabet. */
 export function fromBase64Url(text: string): Uint8Array | null {
   const bytes = new Uint8Array(Math.floor((text.length * 3) / 4));
   let held = 0;
@@ -40,14 +40,14 @@ export function fromBase64Url(text: string): Uint8Array | null {
   return bytes;
 }
 
-/** `dictionary`: text both sides know; what it already says costs next to nothing. */
+/** `dictionary` is a preset deflate dictionary, which the decoder must also use. */
 export function compress(text: string, dictionary: string): Uint8Array {
   return deflateSync(strToU8(text), { level: 9, mem: 8, dictionary: strToU8(dictionary) });
 }
 
 /**
- * Inflates at most `limit` bytes. 'damaged' when the stream is broken or ends early, 'too-large' as
- * soon as the limit is passed: a bomb is stopped after one step, not after it went off.
+ * Inflates at most `limit` bytes. Returns 'damaged' for a corrupt or truncated stream, and 'too-large' within one
+ * step of passing the limit, which stops decompression bombs.
  */
 export function decompress(
   bytes: Uint8Array,

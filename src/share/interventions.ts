@@ -1,40 +1,39 @@
 /**
- * Interventions as one flat list of integers, version 1: a code, the time since the one before, and
- * the arguments. Ids are positions in the resolved scenario, which the link carries or names.
+ * Encodes interventions as a flat integer list (version 1): a code, the time since the previous one, then the
+ * arguments. Ids are indexes into the resolved scenario. Codes are append-only.
  *
- *   0 cut       count, fibres...               2 heal     count, fibres...
- *   1 cut       count, fibres..., where...     3 crash    host          4 restart   host
- *   5 check     client, key                    6 pay      client, key, amount
- *   7 add       client, key, amount
- *   8 block     count, from, to...             9 unblock  count, from, to...
- *  10 hold      count, from, to...            11 release  count, from, to...
- *  12 pause     host          13 resume   host
- *  14 skew      host, offset  15 set      what (loss extra disk), fibre or host, value
- *  16 storm     count, fibres..., duration    17 move     client, host
- *  18 members   service, count, hosts...
- *  19 switch    service, mode
- *  20 message   deed, class, from, to, relayed, client, operation, nth, duration
- *  21 replace   client, key, amount
- *  22 act       client, key, which of the acts of the key's kind, its fields in their order...
- *  23 answer    client, count (0 or 1), what it tells...
+ * - 0 cut, 2 heal: count, fibres...
+ * - 1 cut: count, fibres..., where...
+ * - 3 crash, 4 restart, 12 pause, 13 resume: host
+ * - 5 check: client, key
+ * - 6 pay, 7 add, 21 replace: client, key, amount
+ * - 8 block, 9 unblock, 10 hold, 11 release: count, from, to...
+ * - 14 skew: host, offset
+ * - 15 set: what (loss, extra, disk), fibre or host, value (loss in millionths)
+ * - 16 storm: count, fibres..., duration
+ * - 17 move: client, host
+ * - 18 members: service, count, hosts...
+ * - 19 switch: service, mode
+ * - 20 message: deed, class, from, to, relayed, client, operation, nth, duration
+ * - 22 act: client, key, index among the data type's actions, fields in order...
+ * - 23 answer: client, count (0 or 1), tells...
  *
- * A share of `set` is counted in millionths. Of a message, hosts and client are counted from 1; 0 = none.
- * A text in an act's fields is its length, and its UTF-16 units.
- * Codes are only ever appended.
+ * In code 20, hosts and client are 1-based, with 0 for none. In code 22, a string is its length followed by its
+ * UTF-16 units.
  */
-import { MODES, actsOf, parseSetPath, setPath, SHARES } from '../engine/index.ts';
+import { MODES, keyActForms, parseSetPath, setPath, SHARES } from '../engine/index.ts';
 import type {
-  Act,
-  ActForm,
+  ClientRequest,
+  ActionSpec,
   Intervention,
   MessageClass,
-  MessageDeed,
+  MessageAction,
   MessageName,
   Scenario,
   SetWhat,
 } from '../engine/index.ts';
 
-/** `scenario` is the one the run resolved to, so every id is there. */
+/** `scenario` must be the run's resolved scenario, so that every id exists. */
 export function packInterventions(
   interventions: readonly Intervention[],
   scenario: Scenario,
@@ -107,7 +106,7 @@ function pack(intervention: Intervention, scenario: Scenario): number[] {
 const HOST_CODES = { crash: 3, restart: 4, pause: 12, resume: 13 } as const;
 const PAIR_KINDS = ['block', 'unblock', 'hold', 'release'] as const;
 const SET_KINDS: readonly SetWhat[] = ['loss', 'extra', 'disk'];
-const DEEDS: readonly MessageDeed[] = ['drop', 'double', 'hold', 'release'];
+const MESSAGE_ACTIONS: readonly MessageAction[] = ['drop', 'double', 'hold', 'release'];
 const CLASSES: readonly MessageClass[] = ['request', 'copy', 'vote', 'answer', 'beat', 'repair'];
 
 function packSet(
@@ -131,7 +130,7 @@ function packMessage(
   const { class: messageClass, between, relayed, serves, nth = 0 } = message;
   return [
     20,
-    DEEDS.indexOf(deed),
+    MESSAGE_ACTIONS.indexOf(deed),
     CLASSES.indexOf(messageClass),
     ...(between ? between.map((id) => hostAt(id) + 1) : [0, 0]),
     relayed ? 1 : 0,
@@ -166,9 +165,9 @@ const packField = (value: string | number): number[] =>
     ? [value]
     : [value.length, ...Array.from({ length: value.length }, (_, at) => value.charCodeAt(at))];
 
-function actsAt(scenario: Scenario, client: number, key: string): readonly ActForm[] {
+function actsAt(scenario: Scenario, client: number, key: string): readonly ActionSpec[] {
   const service = scenario.services[scenario.clients[client]?.service ?? ''];
-  return service ? actsOf(service, key) : [];
+  return service ? keyActForms(service, key) : [];
 }
 
 function keysOf(scenario: Scenario, client: number): string[] {
@@ -176,7 +175,7 @@ function keysOf(scenario: Scenario, client: number): string[] {
   return Object.keys(service?.initial ?? {});
 }
 
-/** Null when the list ends early or a code or position means nothing. */
+/** Returns null if the list is truncated or has an invalid code or index. */
 export function unpackInterventions(
   numbers: readonly number[],
   scenario: Scenario,
@@ -213,7 +212,7 @@ class Reader {
     return value ?? 0;
   }
 
-  /** As many as the list still has: a huge count in a damaged link must not cost anything. */
+  /** Reads `count` numbers. Checks the bounds first, so a huge count in a corrupt link costs nothing. */
   many(count: number): number[] {
     const left = this.numbers.length - this.at;
     if (!Number.isInteger(count) || count < 0 || count > left) {
@@ -224,7 +223,7 @@ class Reader {
     return this.numbers.slice(this.at - count, this.at);
   }
 
-  /** Its length, and its UTF-16 units. */
+  /** Reads a string: its length, then its UTF-16 units. */
   text(): string {
     return this.many(this.next())
       .map((unit) => String.fromCharCode(unit))
@@ -241,7 +240,7 @@ class Reader {
     return this.idsAt(this.next(), list);
   }
 
-  /** `count` ids of a list. */
+  /** Reads `count` indexes and returns the ids at those positions in `list`. */
   idsAt(count: number, list: readonly { readonly id: string }[]): string[] {
     const positions = this.many(count);
     if (positions.some((position) => list[position] === undefined)) this.broken = true;
@@ -337,7 +336,7 @@ function unpackFault(
 }
 
 function unpackMessage(at: number, reader: Reader, scenario: Scenario): Intervention | null {
-  const deed = DEEDS[reader.next()];
+  const deed = MESSAGE_ACTIONS[reader.next()];
   const messageClass = CLASSES[reader.next()];
   const ends = reader.many(2);
   const relayed = reader.next() === 1;
@@ -388,6 +387,6 @@ function invoke(
   if (code === 5) return { kind: 'invoke', at, client: client.id, act: { kind: 'check', key } };
   const amount = reader.next();
   const kind = code === 6 ? 'pay' : code === 7 ? 'add' : 'set';
-  const act: Act = { kind: 'change', key, change: { kind, amount } };
+  const act: ClientRequest = { kind: 'change', key, change: { kind, amount } };
   return { kind: 'invoke', at, client: client.id, act };
 }

@@ -1,12 +1,12 @@
-/** A place in a lesson as a link keeps it. The lesson itself is judged by whoever plays it. */
-import { refused } from './problem.ts';
-import type { Read } from './problem.ts';
+/** A position in a lesson, as stored in a share link. The lesson player validates the lesson itself. */
+import { linkFailure } from './problem.ts';
+import type { LinkResult } from './problem.ts';
 
 export interface LessonPlace {
-  /** The id of a built-in lesson, or somebody's own as it was written. */
+  /** The id of a built-in lesson, or a custom lesson's JSON. */
   readonly of: string | object;
   readonly step: number;
-  /** Minutes of the talk that it is part of; 0: none. */
+  /** Length in minutes of the talk that includes the lesson; 0 if none. */
   readonly talk: number;
 }
 
@@ -17,10 +17,10 @@ const isCount = (value: unknown): value is number =>
 export const packLesson = (place: LessonPlace | null): unknown =>
   place === null ? 0 : [place.of, place.step, place.talk];
 
-export function readLesson(packed: unknown): Read<LessonPlace | null> {
+export function readLesson(packed: unknown): LinkResult<LessonPlace | null> {
   if (packed === 0) return { ok: true, value: null };
   const [of, step, talk]: readonly unknown[] = Array.isArray(packed) ? packed : [];
   const isLesson = typeof of === 'string' || (typeof of === 'object' && of !== null);
-  if (!isLesson || !isCount(step) || !isCount(talk)) return refused('damaged', 'lesson');
+  if (!isLesson || !isCount(step) || !isCount(talk)) return linkFailure('damaged', 'lesson');
   return { ok: true, value: { of, step, talk } };
 }

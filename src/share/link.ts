@@ -1,11 +1,11 @@
 /**
- * A run and a moment of it <-> a URL fragment: `1.` + base64url(deflate(tuple as JSON)).
+ * Encodes a run and a playhead as a URL fragment: `1.` + base64url(deflate(JSON tuple)).
  *
- * Fields are only ever appended to the tuple; zeros at its end are left out. A released version's
- * decoder stays for good, and so does the folder of its links (test/links). Decoding never throws
- * and its work is bounded: the length is capped first, then the inflated size, then the schema.
+ * Tuple fields are append-only, and trailing zeros are omitted. Every released version keeps its decoder and its
+ * fixtures in test/links. Decoding never throws and does bounded work: it limits the length, then the inflated
+ * size, then validates the schema.
  */
-import { isSame } from '../engine/index.ts';
+import { isSameRunPart } from '../engine/index.ts';
 import type { Micros, Run, Scenario } from '../engine/index.ts';
 import { compress, decompress, fromBase64Url, toBase64Url } from './bytes.ts';
 import { DICTIONARY_1 } from './dictionary.ts';
@@ -13,51 +13,49 @@ import { packLesson, readLesson } from './lesson.ts';
 import type { LessonPlace } from './lesson.ts';
 import { packBranches, packCompared, readBranches, readCompared } from './others.ts';
 import type { LinkBranch } from './others.ts';
-import { refused } from './problem.ts';
-import type { Read } from './problem.ts';
-import { keysOf, packRun, readRun } from './runs.ts';
+import { linkFailure } from './problem.ts';
+import type { LinkResult } from './problem.ts';
+import { focusableKeys, packRun, readRun } from './runs.ts';
 import { readNumber, readText } from './values.ts';
 
 export type { LessonPlace } from './lesson.ts';
 export type { LinkBranch } from './others.ts';
 export type { LinkProblem } from './problem.ts';
 
-export const LANGUAGES = ['en', 'hi-Latn', 'hi'] as const;
-export type LinkLanguage = (typeof LANGUAGES)[number];
+export const LINK_LANGUAGES = ['en', 'hi-Latn', 'hi'] as const;
+export type LinkLanguage = (typeof LINK_LANGUAGES)[number];
 
-/** What the reader may do: anything, or only play and compare. */
+/** Restrictions on the recipient: none, or only playing and comparing. */
 export const LOCKS = ['none', 'play'] as const;
 export type Lock = (typeof LOCKS)[number];
 
-/** What a link says. */
-export interface Link {
+/** The decoded contents of a share link. */
+export interface LinkContent {
   readonly run: Run;
-  /** The moment shown. */
   readonly playhead: Micros;
-  /** First 32 bits of the trace hash at the playhead; null when the sender did not know. */
+  /** First 32 bits of the trace hash at the playhead, or null if the sender did not have it. */
   readonly prefixHash: number | null;
-  /** When the first contradiction was found up to the playhead; null = none. */
+  /** Time of the first linearizability violation up to the playhead, or null if none. */
   readonly firstContradiction: Micros | null;
-  /** Only when the sender ticked it. */
+  /** Null unless the sender chose to include the language. */
   readonly language: LinkLanguage | null;
-  /** Futures that were left and kept; newest last. */
+  /** Saved branches, newest last. */
   readonly branches: readonly LinkBranch[];
-  /** The systems beside the one on screen. */
+  /** Runs compared side by side with the main run. */
   readonly compare: readonly Run[];
   readonly title: string | null;
-  /** Whether it plays once it is open, or holds at its moment. */
+  /** True to start playing on open; false to stay paused at the playhead. */
   readonly playing: boolean;
   readonly lock: Lock;
-  /** What signs and phones show; null = what the run begins with. */
+  /** The service and key in focus. Null means the run's default. */
   readonly shown: NonNullable<Scenario['shown']> | null;
-  /** The lesson that the run is part of. */
   readonly lesson: LessonPlace | null;
-  /** One of its runs is of an earlier engine, and had to be changed to run on this one. Never encoded. */
+  /** Set if one of the link's runs was migrated from an earlier engine revision. Never encoded. */
   readonly migrated?: true;
 }
 
-/** What a link need not say, as every link reads that does not say it. */
-export const UNSAID: Omit<Link, 'run' | 'playhead'> = {
+/** Defaults for the fields that a link omits. */
+export const LINK_DEFAULTS: Omit<LinkContent, 'run' | 'playhead'> = {
   prefixHash: null,
   firstContradiction: null,
   language: null,
@@ -70,12 +68,12 @@ export const UNSAID: Omit<Link, 'run' | 'playhead'> = {
   lesson: null,
 };
 
-export type Decoded = Read<Link>;
-export type Encoded = Read<string>;
+export type Decoded = LinkResult<LinkContent>;
+export type Encoded = LinkResult<string>;
 
-/** Longest link we make or read, in characters; a larger scenario is offered as a file. */
+/** Maximum link length in characters. A larger scenario is offered as a file instead. */
 export const LINK_LENGTH_MAX = 16_000;
-/** Bytes a link may inflate to. */
+/** Maximum decompressed size in bytes. */
 const INFLATED_MAX = 256_000;
 const TUPLE_LENGTH_MAX = 64;
 
@@ -100,11 +98,11 @@ const AT = {
   playing: 16,
 } as const;
 
-/**
- * The bare fragment. Refused when a run does not resolve, a text is too long or the link would be.
- */
-export function encodeLink(said: Pick<Link, 'run' | 'playhead'> & Partial<Link>): Encoded {
-  const link: Link = { ...UNSAID, ...said };
+/** Returns the fragment without `#`. Fails if a run does not resolve, or a text or the link is too long. */
+export function encodeLink(
+  given: Pick<LinkContent, 'run' | 'playhead'> & Partial<LinkContent>,
+): Encoded {
+  const link: LinkContent = { ...LINK_DEFAULTS, ...given };
   const run = packRun(link.run);
   if (!run.ok) return run;
   const first = { run: link.run, packed: run.value };
@@ -118,14 +116,14 @@ export function encodeLink(said: Pick<Link, 'run' | 'playhead'> & Partial<Link>)
   const fields: Record<keyof typeof AT, unknown> = {
     ...run.value,
     playhead: link.playhead,
-    // Shifted by one: 0 = not known, none.
+    // Stored plus one, so that 0 means null.
     prefixHash: link.prefixHash === null ? 0 : link.prefixHash + 1,
     firstContradiction: link.firstContradiction === null ? 0 : link.firstContradiction + 1,
     branches: branches.value,
     compare: compare.value,
-    // Shifted by one: 0 = not said.
-    shown: 1 + keysOf(link.run).findIndex((one) => isSame(one, link.shown)),
-    language: link.language === null ? 0 : LANGUAGES.indexOf(link.language) + 1,
+    // Stored plus one, so that 0 means the default.
+    shown: 1 + focusableKeys(link.run).findIndex((one) => isSameRunPart(one, link.shown)),
+    language: link.language === null ? 0 : LINK_LANGUAGES.indexOf(link.language) + 1,
     lesson: packLesson(link.lesson),
     lock: LOCKS.indexOf(link.lock),
     title: title.value ?? 0,
@@ -137,37 +135,37 @@ export function encodeLink(said: Pick<Link, 'run' | 'playhead'> & Partial<Link>)
 
   const text = JSON.stringify(tuple);
   const fragment = `1.${toBase64Url(compress(text, DICTIONARY_1))}`;
-  // Ids are ASCII, and free text is short: characters are bytes here, near enough.
+  // Characters approximate bytes here: ids are ASCII and free text is short.
   const inflates = text.length <= INFLATED_MAX;
   if (inflates && fragment.length <= LINK_LENGTH_MAX) return { ok: true, value: fragment };
-  return refused('too-large', '', { limit: LINK_LENGTH_MAX });
+  return linkFailure('too-large', '', { limit: LINK_LENGTH_MAX });
 }
 
 /** Reads a bare fragment, `#fragment`, or a whole URL. */
 export function decodeLink(text: string): Decoded {
   if (text.length > LINK_LENGTH_MAX + 2_000) {
-    return refused('too-large', '', { limit: LINK_LENGTH_MAX });
+    return linkFailure('too-large', '', { limit: LINK_LENGTH_MAX });
   }
   const fragment = text.trim().replace(/^[^#]*#/, '');
   if (fragment.length > LINK_LENGTH_MAX)
-    return refused('too-large', '', { limit: LINK_LENGTH_MAX });
+    return linkFailure('too-large', '', { limit: LINK_LENGTH_MAX });
   const parts = /^(\d{1,6})\.(.*)$/s.exec(fragment);
-  if (parts === null) return refused('not-a-link', '');
+  if (parts === null) return linkFailure('not-a-link', '');
   const [, version, body] = parts;
-  if (version !== '1') return refused('unknown-version', '', { version: Number(version) });
+  if (version !== '1') return linkFailure('unknown-version', '', { version: Number(version) });
 
   const bytes = fromBase64Url(body!);
-  if (bytes === null) return refused('damaged', '');
+  if (bytes === null) return linkFailure('damaged', '');
   const inflated = decompress(bytes, DICTIONARY_1, INFLATED_MAX);
-  if (inflated === 'damaged') return refused('damaged', '');
-  if (inflated === 'too-large') return refused('too-large', '', { limit: INFLATED_MAX });
+  if (inflated === 'damaged') return linkFailure('damaged', '');
+  if (inflated === 'too-large') return linkFailure('too-large', '', { limit: INFLATED_MAX });
   let tuple: unknown;
   try {
     tuple = JSON.parse(inflated.text);
   } catch {
-    return refused('damaged', '');
+    return linkFailure('damaged', '');
   }
-  if (!Array.isArray(tuple) || tuple.length > TUPLE_LENGTH_MAX) return refused('damaged', '');
+  if (!Array.isArray(tuple) || tuple.length > TUPLE_LENGTH_MAX) return linkFailure('damaged', '');
   return fromTuple(tuple);
 }
 
@@ -196,18 +194,18 @@ function fromTuple(tuple: readonly unknown[]): Decoded {
   if (!branches.ok) return branches;
   const compare = readCompared(field('compare'), first);
   if (!compare.ok) return compare;
-  const keys = keysOf(run.value);
+  const keys = focusableKeys(run.value);
   const shown = readNumber('shown', field('shown'), keys.length);
   if (!shown.ok) return shown;
   const lesson = readLesson(field('lesson'));
   if (!lesson.ok) return lesson;
   const { playhead, prefixHash, firstContradiction, language, lock, playing } = numbers.value;
-  const value: Link = {
+  const value: LinkContent = {
     run: run.value,
     playhead,
     prefixHash: prefixHash === 0 ? null : prefixHash - 1,
     firstContradiction: firstContradiction === 0 ? null : firstContradiction - 1,
-    language: LANGUAGES[language - 1] ?? null,
+    language: LINK_LANGUAGES[language - 1] ?? null,
     branches: branches.value,
     compare: compare.value,
     title: title.value,
@@ -220,18 +218,18 @@ function fromTuple(tuple: readonly unknown[]): Decoded {
   return { ok: true, value };
 }
 
-/** The numbers around the run, and how large each may be. */
+/** Maximum value of each numeric field outside the run. */
 const BOUNDS = {
   playhead: Number.MAX_SAFE_INTEGER,
   prefixHash: 2 ** 32,
   firstContradiction: Number.MAX_SAFE_INTEGER,
-  language: LANGUAGES.length,
+  language: LINK_LANGUAGES.length,
   lock: LOCKS.length - 1,
   playing: 1,
 } as const;
 type Numbers = Record<keyof typeof BOUNDS, number>;
 
-function readNumbers(field: (name: keyof Numbers) => unknown): Read<Numbers> {
+function readNumbers(field: (name: keyof Numbers) => unknown): LinkResult<Numbers> {
   const values: Partial<Numbers> = {};
   for (const name of Object.keys(BOUNDS) as (keyof Numbers)[]) {
     const number = readNumber(name, field(name), BOUNDS[name]);

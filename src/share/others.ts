@@ -1,56 +1,58 @@
 /**
- * The other runs of a link, each told by what differs from the first: [hands they share, the hands
- * after those, mode, settings, seed, scenario], where 0 = as the first has it; zeros at the end are
- * left out. A branch begins with [left at, shown until, name].
+ * Encodes a link's branches and compared runs as deltas from the main run: [shared intervention count, remaining
+ * interventions, mode, settings, seed, scenario]. 0 means unchanged, and trailing zeros are omitted. A branch is
+ * prefixed with [leftAt, shownUntil, name].
  */
-import { isSame } from '../engine/index.ts';
+import { isSameRunPart } from '../engine/index.ts';
 import type { Micros, Run } from '../engine/index.ts';
-import { refused, within } from './problem.ts';
-import type { Read } from './problem.ts';
+import { linkFailure, prefixField } from './problem.ts';
+import type { LinkResult } from './problem.ts';
 import { packRun, readRun } from './runs.ts';
 import type { PackedRun } from './runs.ts';
 import { readNumber, readText } from './values.ts';
 
-/** A future that was left and kept. */
+/** A saved branch of the run. */
 export interface LinkBranch {
   readonly name: string | null;
   readonly run: Run;
-  /** Where it was left, and how far it had been shown. */
+  /** Time at which the branch was left. `shownUntil` is how far it had been played. */
   readonly leftAt: Micros;
   readonly shownUntil: Micros;
 }
 
-/** The run that the others are told from. */
-export interface First {
+/** The main run, against which the link's other runs are delta-encoded. */
+export interface BaseRun {
   readonly run: Run;
   readonly packed: PackedRun;
 }
 
-/** The same while a link is read. */
-interface FirstRead extends First {
+/** The main run during decoding, with a callback for reporting a migration. */
+interface DecodedBaseRun extends BaseRun {
   readonly onMigrated: () => void;
 }
 
-/** Most others that a link takes: systems beside the one on screen, and branches. */
+/** Maximum number of compared runs in a link. */
 export const COMPARED_MAX = 2;
 export const BRANCHES_MAX = 16;
 
 const trimmed = (fields: readonly unknown[]): readonly unknown[] =>
   fields.slice(0, fields.findLastIndex((field) => field !== 0) + 1);
 
-/** How many hands both begin with. */
-function sharedHands(a: Run, b: Run): number {
-  const differs = a.interventions.findIndex((hand, i) => !isSame(hand, b.interventions[i]));
+/** Number of leading interventions that two runs share. */
+function commonPrefixLength(a: Run, b: Run): number {
+  const differs = a.interventions.findIndex(
+    (intervention, i) => !isSameRunPart(intervention, b.interventions[i]),
+  );
   return differs === -1 ? a.interventions.length : differs;
 }
 
-function packOther(run: Run, first: First): Read<readonly unknown[]> {
-  const shared = sharedHands(first.run, run);
+function packOther(run: Run, first: BaseRun): LinkResult<readonly unknown[]> {
+  const shared = commonPrefixLength(first.run, run);
   const packed = packRun(run, shared);
   if (!packed.ok) return packed;
   const { scenario, mode, settings, seed, interventions } = packed.value;
   const same = (field: 'scenario' | 'mode' | 'settings'): boolean =>
-    isSame(packed.value[field], first.packed[field]);
+    isSameRunPart(packed.value[field], first.packed[field]);
   const value = [
     shared,
     interventions,
@@ -62,12 +64,12 @@ function packOther(run: Run, first: First): Read<readonly unknown[]> {
   return { ok: true, value };
 }
 
-function readOther(fields: readonly unknown[], first: FirstRead): Read<Run> {
+function readOther(fields: readonly unknown[], first: DecodedBaseRun): LinkResult<Run> {
   const [shared = 0, interventions = 0, mode = 0, settings = 0, seed = 0, scenario = 0] = fields;
   const known = first.run.interventions;
-  const hands = readNumber('interventions', shared, known.length);
-  if (!hands.ok) return hands;
-  if (typeof seed !== 'number') return refused('wrong-type', 'seed', { expected: 'whole' });
+  const prefixLength = readNumber('interventions', shared, known.length);
+  if (!prefixLength.ok) return prefixLength;
+  if (typeof seed !== 'number') return linkFailure('wrong-type', 'seed', { expected: 'whole' });
   const packed: PackedRun = {
     ...first.packed,
     interventions,
@@ -76,21 +78,21 @@ function readOther(fields: readonly unknown[], first: FirstRead): Read<Run> {
     ...(settings !== 0 && { settings }),
     ...(scenario !== 0 && { scenario: typeof scenario === 'number' ? scenario - 1 : scenario }),
   };
-  const judged = scenario === 0 ? first.run.scenario : undefined;
-  return readRun(packed, first.onMigrated, known.slice(0, hands.value), judged);
+  const validated = scenario === 0 ? first.run.scenario : undefined;
+  return readRun(packed, first.onMigrated, known.slice(0, prefixLength.value), validated);
 }
 
-/** 0 = none. */
-export function packCompared(runs: readonly Run[], first: First): Read<unknown> {
+/** Encodes an empty list as 0. */
+export function packCompared(runs: readonly Run[], first: BaseRun): LinkResult<unknown> {
   return packAll('compare', runs, COMPARED_MAX, (run) => packOther(run, first));
 }
 
-export function readCompared(field: unknown, first: FirstRead): Read<readonly Run[]> {
+export function readCompared(field: unknown, first: DecodedBaseRun): LinkResult<readonly Run[]> {
   return readAll('compare', field, COMPARED_MAX, (fields) => readOther(fields, first));
 }
 
-/** 0 = none. */
-export function packBranches(branches: readonly LinkBranch[], first: First): Read<unknown> {
+/** Encodes an empty list as 0. */
+export function packBranches(branches: readonly LinkBranch[], first: BaseRun): LinkResult<unknown> {
   return packAll('branches', branches, BRANCHES_MAX, ({ run, name, leftAt, shownUntil }) => {
     const text = readText('name', name ?? 0);
     if (!text.ok) return text;
@@ -100,7 +102,10 @@ export function packBranches(branches: readonly LinkBranch[], first: First): Rea
   });
 }
 
-export function readBranches(field: unknown, first: FirstRead): Read<readonly LinkBranch[]> {
+export function readBranches(
+  field: unknown,
+  first: DecodedBaseRun,
+): LinkResult<readonly LinkBranch[]> {
   return readAll('branches', field, BRANCHES_MAX, ([left = 0, shown = 0, text = 0, ...fields]) => {
     const leftAt = readNumber('leftAt', left);
     if (!leftAt.ok) return leftAt;
@@ -124,13 +129,13 @@ function packAll<T>(
   part: string,
   items: readonly T[],
   limit: number,
-  pack: (item: T) => Read<readonly unknown[]>,
-): Read<unknown> {
-  if (items.length > limit) return refused('too-large', part, { limit });
+  pack: (item: T) => LinkResult<readonly unknown[]>,
+): LinkResult<unknown> {
+  if (items.length > limit) return linkFailure('too-large', part, { limit });
   const packed: unknown[] = [];
   for (const [i, item] of items.entries()) {
     const one = pack(item);
-    if (!one.ok) return within(`${part}.${i}`, one);
+    if (!one.ok) return prefixField(`${part}.${i}`, one);
     packed.push(trimmed(one.value));
   }
   return { ok: true, value: packed.length > 0 ? packed : 0 };
@@ -140,17 +145,17 @@ function readAll<T>(
   part: string,
   field: unknown,
   limit: number,
-  read: (fields: readonly unknown[]) => Read<T>,
-): Read<readonly T[]> {
+  read: (fields: readonly unknown[]) => LinkResult<T>,
+): LinkResult<readonly T[]> {
   if (field === 0) return { ok: true, value: [] };
-  if (!Array.isArray(field)) return refused('wrong-type', part, { expected: 'Array' });
-  if (field.length > limit) return refused('too-large', part, { limit });
+  if (!Array.isArray(field)) return linkFailure('wrong-type', part, { expected: 'Array' });
+  if (field.length > limit) return linkFailure('too-large', part, { limit });
   const items: T[] = [];
   for (const [i, fields] of (field as unknown[]).entries()) {
-    const one: Read<T> = Array.isArray(fields)
+    const one: LinkResult<T> = Array.isArray(fields)
       ? read(fields)
-      : refused('wrong-type', '', { expected: 'Array' });
-    if (!one.ok) return within(`${part}.${i}`, one);
+      : linkFailure('wrong-type', '', { expected: 'Array' });
+    if (!one.ok) return prefixField(`${part}.${i}`, one);
     items.push(one.value);
   }
   return { ok: true, value: items };

@@ -1,36 +1,36 @@
-/** What is wrong with a link, or with what should become one: words/ has a sentence for each kind. */
+/** An error in encoding or decoding a share link. i18n/ has a message for each kind. */
 import type { Problem, ProblemKind } from '../engine/index.ts';
 
 export interface LinkProblem {
   readonly kind: ProblemKind | 'not-a-link' | 'unknown-version' | 'damaged';
-  /** The field it is about, e.g. `seed` or `branches.0.mode`; '' is the whole link. */
+  /** Path of the offending field, such as `seed` or `branches.0.mode`; '' means the whole link. */
   readonly field: string;
   readonly parameters: Readonly<Record<string, string | number>>;
 }
 
-export interface Refused {
+export interface LinkFailure {
   readonly ok: false;
   readonly problem: LinkProblem;
 }
 
-/** A value that passed, or the first problem found. */
-export type Read<T> = { readonly ok: true; readonly value: T } | Refused;
+/** A valid value, or the first problem found. */
+export type LinkResult<T> = { readonly ok: true; readonly value: T } | LinkFailure;
 
-export function refused(
+export function linkFailure(
   kind: LinkProblem['kind'],
   field: string,
   parameters: LinkProblem['parameters'] = {},
-): Refused {
+): LinkFailure {
   return { ok: false, problem: { kind, field, parameters } };
 }
 
-/** What the engine found wrong with a run. */
-export function refusedRun({ kind, path, parameters }: Problem): Refused {
-  return refused(kind, path, parameters);
+/** Converts an engine validation problem to a link failure. */
+export function refusedRun({ kind, path, parameters }: Problem): LinkFailure {
+  return linkFailure(kind, path, parameters);
 }
 
-/** The same problem, told of a part of the link. */
-export function within(part: string, { problem }: Refused): Refused {
+/** Prefixes the problem's field path with `part`. */
+export function prefixField(part: string, { problem }: LinkFailure): LinkFailure {
   const field = problem.field === '' ? part : `${part}.${problem.field}`;
   return { ok: false, problem: { ...problem, field } };
 }

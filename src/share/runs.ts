@@ -1,4 +1,4 @@
-/** A run <-> the fields of a link: what has a position or a code is told by it. */
+/** Converts a run to and from share link fields, using indexes and codes instead of names. */
 import {
   MODES,
   BUILT_IN,
@@ -7,39 +7,39 @@ import {
   parseRun,
   parseRunOf,
   resolveScenario,
-  writtenOut,
+  cachedJson,
 } from '../engine/index.ts';
 import type { Intervention, Run, Scenario } from '../engine/index.ts';
 import { packInterventions, unpackInterventions } from './interventions.ts';
-import { refused, refusedRun } from './problem.ts';
-import type { Read } from './problem.ts';
+import { linkFailure, refusedRun } from './problem.ts';
+import type { LinkResult } from './problem.ts';
 
-/** The fields of a run; as read, any of them may be anything. */
+/** A run's link fields. Typed `unknown` because decoded input is untrusted. */
 export interface PackedRun {
-  /** A position in the library, or a whole scenario. */
+  /** An index into the built-in scenarios, or an inline scenario. */
   readonly scenario: unknown;
-  /** 0 = the scenario's own. */
+  /** Index into `MODES` plus one; 0 means the scenario's own mode. */
   readonly mode: unknown;
-  /** Pairs of path and value; 0 = none. */
+  /** A list of [path, value] pairs; 0 means none. */
   readonly settings: unknown;
   readonly seed: unknown;
-  /** Flat integers; 0 = none. */
+  /** A flat integer list (see interventions.ts); 0 means none. */
   readonly interventions: unknown;
   readonly engineRevision: unknown;
 }
 
 /**
- * What systems resolve to. The runs of a link have few between them and are packed again and again, as
- * other objects whenever they come from the worker: so it is known by what they say.
+ * Cache of resolved scenarios. A link's runs share a few and are packed repeatedly. Keyed by content, because runs
+ * from the worker are new objects each time.
  */
 const resolved = new Map<string, Scenario>();
-/** More than a link has runs. */
+/** Cache size. Larger than the number of runs that a link can hold. */
 const RESOLVED_MAX = 32;
 
-function scenarioOf(run: Run): Read<Scenario> {
+function scenarioOf(run: Run): LinkResult<Scenario> {
   const { scenario, mode, settings } = run;
-  const named = typeof scenario === 'string' ? scenario : writtenOut(scenario);
-  const system = `${mode} ${writtenOut(settings)} ${named}`;
+  const named = typeof scenario === 'string' ? scenario : cachedJson(scenario);
+  const system = `${mode} ${cachedJson(settings)} ${named}`;
   let value = resolved.get(system);
   if (!value) {
     const anew = resolveScenario({ ...run, interventions: [] });
@@ -52,8 +52,8 @@ function scenarioOf(run: Run): Read<Scenario> {
   return unknown ? refusedRun(unknown.problem) : { ok: true, value };
 }
 
-/** All that can be looked at in a run, in its order. */
-export function keysOf(run: Run): readonly NonNullable<Scenario['shown']>[] {
+/** Every (service, key) pair of the run that the UI can focus on, in scenario order. */
+export function focusableKeys(run: Run): readonly NonNullable<Scenario['shown']>[] {
   const scenario = scenarioOf(run);
   const services = scenario.ok ? Object.entries(scenario.value.services) : [];
   return services.flatMap(([service, { initial }]) =>
@@ -61,11 +61,11 @@ export function keysOf(run: Run): readonly NonNullable<Scenario['shown']>[] {
   );
 }
 
-/** Refused when the run does not resolve. Its first `told` hands are left out. */
-export function packRun(run: Run, told = 0): Read<PackedRun> {
+/** Packs a run without its first `skip` interventions. Fails if the run does not resolve. */
+export function packRun(run: Run, skip = 0): LinkResult<PackedRun> {
   const scenario = scenarioOf(run);
   if (!scenario.ok) return scenario;
-  const hands = packInterventions(run.interventions.slice(told), scenario.value);
+  const hands = packInterventions(run.interventions.slice(skip), scenario.value);
   const value: PackedRun = {
     scenario: scenarioField(run.scenario),
     mode: run.mode === undefined ? 0 : MODES.indexOf(run.mode) + 1,
@@ -77,64 +77,68 @@ export function packRun(run: Run, told = 0): Read<PackedRun> {
   return { ok: true, value };
 }
 
-/** Built-in scenarios by position in the library; 0 would be trimmed if last, but never is. */
+/** Encodes a built-in scenario as its index. Index 0 is safe: this field is never a trailing zero. */
 function scenarioField(scenario: Run['scenario']): number | Scenario {
   if (typeof scenario !== 'string') return scenario;
   return BUILT_IN.findIndex(({ name }) => name === scenario);
 }
 
 /**
- * `onMigrated`: called if it had to be changed to run on this engine. `begun`: hands that come before the packed
- * ones. `judged`: its scenario, where that was read before.
+ * Decodes a run. `onMigrated` is called if it came from an earlier engine revision. `prefix` holds interventions
+ * that precede the packed ones. `validated` is its scenario, if already parsed.
  */
 export function readRun(
   packed: PackedRun,
   onMigrated: () => void,
-  begun: readonly Intervention[] = [],
-  judged?: Run['scenario'],
-): Read<Run> {
-  const bare = readBare(packed, onMigrated, judged);
+  prefix: readonly Intervention[] = [],
+  validated?: Run['scenario'],
+): LinkResult<Run> {
+  const bare = readBare(packed, onMigrated, validated);
   if (!bare.ok) return bare;
   const scenario = scenarioOf(bare.value);
   if (!scenario.ok) return scenario;
   const numbers = packed.interventions;
-  if (numbers === 0 && begun.length === 0) return bare;
+  if (numbers === 0 && prefix.length === 0) return bare;
   if (numbers !== 0 && !areIntegers(numbers)) {
-    return refused('wrong-type', 'interventions', { expected: 'Array' });
+    return linkFailure('wrong-type', 'interventions', { expected: 'Array' });
   }
   const hands = unpackInterventions(numbers === 0 ? [] : numbers, scenario.value);
-  if (hands === null) return refused('damaged', 'interventions');
-  return checked({ ...bare.value, interventions: [...begun, ...hands] });
+  if (hands === null) return linkFailure('damaged', 'interventions');
+  return checked({ ...bare.value, interventions: [...prefix, ...hands] });
 }
 
 const areIntegers = (value: unknown): value is readonly number[] =>
   Array.isArray(value) && value.every((number) => Number.isSafeInteger(number));
 
-/** The whole once more, interventions included, against the schema and the scenario. */
-function checked({ scenario, ...rest }: Run): Read<Run> {
+/** Validates the complete run, including interventions, against the schema and the scenario. */
+function checked({ scenario, ...rest }: Run): LinkResult<Run> {
   const run = parseRunOf(scenario, rest);
   if (!run.ok) return refusedRun(run.problem);
   const resolves = scenarioOf(run.value);
   return resolves.ok ? run : resolves;
 }
 
-/** The run without its interventions: their ids are positions in the scenario it resolves to. */
-function readBare(packed: PackedRun, onMigrated: () => void, judged?: Run['scenario']): Read<Run> {
+/** Decodes the run without its interventions, whose indexes need the resolved scenario. */
+function readBare(
+  packed: PackedRun,
+  onMigrated: () => void,
+  validated?: Run['scenario'],
+): LinkResult<Run> {
   let { scenario } = packed;
   if (typeof scenario === 'number') {
     const id = scenario;
     scenario = BUILT_IN[id]?.name;
     if (scenario === undefined)
-      return refused('unknown-reference', 'scenario', { what: 'scenario', id });
+      return linkFailure('unknown-reference', 'scenario', { what: 'scenario', id });
   } else if (typeof scenario !== 'object') {
-    return refused('wrong-type', 'scenario', { expected: 'Object' });
+    return linkFailure('wrong-type', 'scenario', { expected: 'Object' });
   }
   const settings = readSettings(packed.settings);
-  if (settings === null) return refused('wrong-type', 'settings', { expected: 'Array' });
+  if (settings === null) return linkFailure('wrong-type', 'settings', { expected: 'Array' });
   const code = packed.mode;
   const mode = typeof code === 'number' && code !== 0 ? MODES[code - 1] : undefined;
   if (code !== 0 && mode === undefined)
-    return refused('unknown-reference', 'mode', { what: 'mode' });
+    return linkFailure('unknown-reference', 'mode', { what: 'mode' });
   const written = {
     scenario,
     ...(mode === undefined ? {} : { mode }),
@@ -146,7 +150,7 @@ function readBare(packed: PackedRun, onMigrated: () => void, judged?: Run['scena
   const whole = migratedRun(written);
   if (whole !== written) onMigrated();
   const { scenario: _, ...rest } = whole;
-  const run = judged === undefined ? parseRun(whole) : parseRunOf(judged, rest);
+  const run = validated === undefined ? parseRun(whole) : parseRunOf(validated, rest);
   return run.ok ? run : refusedRun(run.problem);
 }
 

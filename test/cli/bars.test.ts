@@ -1,31 +1,30 @@
-/**
- * What `mumbai-island-cut` must show under each rule, over many seeds: 2 here, 200 in `prove`.
- */
+/** Acceptance criteria for `mumbai-island-cut` in each mode, over 2 seeds, or 200 in `prove`. */
 import { expect, test, vi } from 'vitest';
-import type { Many } from '../../src/cli/many.ts';
-import { expectAnswers, expectRight, RUNS, runs } from './many-runs.ts';
+import type { BatchReport } from '../../src/cli/batch.ts';
+import { expectApBehaviour, expectCpBehaviour, RUNS, runs } from './many-runs.ts';
 
 vi.setConfig({ testTimeout: 900_000 });
 
 const SOUTH = ['nariman-point', 'worli'];
 const NORTH = ['bkc', 'andheri', 'vashi'];
 
-const island = (...options: string[]): Promise<Many> => runs('mumbai-island-cut', RUNS, ...options);
-/** Equal runs need few seeds to show. */
+const island = (...options: string[]): Promise<BatchReport> =>
+  runs('mumbai-island-cut', RUNS, ...options);
+/** Few seeds suffice to show that two configurations are identical. */
 const few = ['--runs', String(Math.ceil(RUNS / 5))];
 
-test(`right, or nothing: ${RUNS} runs, not one contradiction, and some refusals`, async () => {
+test(`CP mode refuses some requests and has no violation in ${RUNS} runs`, async () => {
   const many = await island('--mode', 'cp');
-  expectRight(many);
+  expectCpBehaviour(many);
 });
 
-test(`always an answer: ${RUNS} runs, all answered, the cut contradicts itself, all converge`, async () => {
-  expectAnswers(await island('--mode', 'ap'));
+test(`AP mode answers every request, has violations from the partition, and converges in ${RUNS} runs`, async () => {
+  expectApBehaviour(await island('--mode', 'ap'));
 });
 
-test(`you set how many: ${RUNS} runs of QUORUM/QUORUM, the south stops while it is cut off`, async () => {
+test(`QUORUM/QUORUM makes only the cut-off south unavailable in ${RUNS} runs`, async () => {
   const many = await island('--mode', 'tunable');
-  // A third of the minute.
+  // The south is cut off for a third of the minute.
   for (const place of SOUTH)
     expect(many.metrics[`availability.byPlace.${place}`]!.max).toBeLessThan(0.7);
   for (const place of NORTH)
@@ -34,7 +33,7 @@ test(`you set how many: ${RUNS} runs of QUORUM/QUORUM, the south stops while it 
   expect(many.metrics['consistency.converged']!.min).toBe(1);
 });
 
-test('you set how many: ONE/ONE is always an answer, event by event', async () => {
+test('tunable mode with ONE/ONE gives the same metrics as AP mode', async () => {
   const one = ['--set', 'services.main.read=ONE', '--set', 'services.main.write=ONE'];
   const loose = await island('--mode', 'tunable', ...one, ...few);
   const always = await island('--mode', 'ap', ...few);

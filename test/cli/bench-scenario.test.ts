@@ -1,20 +1,20 @@
-/** What the benchmark runs is a scenario like any other: the limits on strangers' files hold for it. */
+/** The benchmark's scenario must pass the same validation limits as an untrusted file. */
 import { expect, test } from 'vitest';
 import { freshRun, runToEnd, saturated } from '../../src/cli/bench/saturated.ts';
 import { runUnwatched } from '../../src/cli/bench/unwatched.ts';
 import { parseScenario } from '../../src/engine/index.ts';
 import { Trace } from '../../src/engine/kernel/trace.ts';
 
-test('the saturated cluster of the benchmark can be run', () => {
+test('the benchmark’s saturated cluster passes scenario validation', () => {
   expect(parseScenario(structuredClone(saturated()))).toMatchObject({ ok: true });
 });
 
-test('unwatched, it does the same and leaves nothing behind', () => {
+test('an unobserved run has the same messages and events, but records no history or trace', () => {
   const run = freshRun(saturated(), 'cp');
   const [watched, unwatched] = [runToEnd(run), runUnwatched(run)];
   expect(unwatched.messages).toEqual(watched.messages);
   expect(unwatched.events).toBe(watched.events);
   expect(unwatched.history).toHaveLength(0);
-  // The hash of a run in which nothing has happened yet.
+  // The hash of an empty trace.
   expect(unwatched.traceHash()).toBe(new Trace().hash());
 });

@@ -1,4 +1,4 @@
-/** `check` as others call it: what it prints, and what its exit code says. */
+/** Tests the `check` command's output and exit codes. */
 import { existsSync, mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -7,7 +7,7 @@ import { check } from '../../src/cli/check.ts';
 import { UsageError } from '../../src/cli/usage.ts';
 import { command } from './command.ts';
 
-/** A start of the command line takes seconds on a busy machine. */
+/** Starting the CLI takes seconds on a busy machine. */
 vi.setConfig({ testTimeout: 120_000 });
 
 let folder = '';
@@ -44,8 +44,8 @@ const HALF = GOOD.slice(0, 50);
 const SESSIONS =
   '{"id":"reads","sessions":[[[["w","x",1]],[["w","x",2]]],[[["r","x",2]],[["r","x",1]]]]}';
 
-describe('an object a line, in file order', () => {
-  test('of the documented shape; what is broken does not keep the others from being judged', async () => {
+describe('check --json', () => {
+  test('prints one object per history in file order, and continues past an unreadable one', async () => {
     const { objects, code, complaint } = await checked(
       put('all.jsonl', [STALE, HALF, GOOD, SESSIONS].join('\n')),
     );
@@ -90,18 +90,18 @@ describe('an object a line, in file order', () => {
     [1, [GOOD, STALE]],
     [1, [SESSIONS]],
     [2, [HALF, STALE]],
-  ])('exit code %i', async (code, lines) => {
+  ])('exits with code %i according to the worst result in the file', async (code, lines) => {
     expect((await checked(put('code.jsonl', lines.join('\n')))).code).toBe(code);
   });
 
-  test('what cannot be told is no yes: null, and exit code 3', async () => {
-    // Both wrote the same, so nobody knows whom the reader saw.
+  test('reports an undecidable history as null with exit code 3', async () => {
+    // Both sessions wrote the same value, so the read’s source is ambiguous.
     const twice = '{"id":"twice","sessions":[[[["w","x",1]]],[[["w","x",1]]],[[["r","x",1]]]]}';
     const { objects, code } = await checked(put('twice.jsonl', twice));
     expect([objects, code]).toEqual([[{ id: 'twice', rc: null, ra: null, cc: null }], 3]);
   });
 
-  test('the same operations under another model get another verdict', async () => {
+  test('gives the same history different verdicts under different --model values', async () => {
     const file = put(
       'cas.edn',
       '[0 :invoke :write 5] [0 :ok :write 5] [0 :invoke :cas [5 6]] [0 :fail :cas [5 6]]',
@@ -118,15 +118,15 @@ describe('an object a line, in file order', () => {
   });
 });
 
-describe('from a terminal', () => {
-  test('one line on stderr for what cannot be read, and nothing else', async () => {
+describe('the check command in a subprocess', () => {
+  test('prints only one line, on stderr, for an unreadable file', async () => {
     const file = put('broken.edn', '{:process 0, :type :invoke, :f :read');
     const { code, stdout, stderr } = await command(['check', file]);
     expect([code, stdout]).toEqual([2, '']);
     expect(stderr).toMatch(/^broken\.edn: Line 1: What begins here with \{ never ends\.[^\n]*\n$/);
   });
 
-  test('a run that is written can be checked, in both notations and with one verdict', async () => {
+  test('finds the violation in a simulated history exported as JSONL or EDN', async () => {
     const run = ['simulate', 'mumbai-island-cut', '--mode', 'ap', '--until', '25s', '--history'];
     const files = [['run.jsonl'], ['run.edn'], ['ours.edn', '--updates']] as const;
     const checks = files.map(async ([name, ...options]) => {
@@ -146,7 +146,7 @@ describe('from a terminal', () => {
     expect(jepsens).toMatchObject([1, named]);
   });
 
-  test('sentences for people, in their language', async () => {
+  test('prints readable verdicts in the language given by --lang', async () => {
     const file = put('two.jsonl', `${GOOD}\n${STALE}\n`);
     const { code, stdout } = await command(['check', file]);
     expect(code).toBe(1);
@@ -161,7 +161,7 @@ describe('from a terminal', () => {
   });
 });
 
-describe('what it cannot do is said in one sentence', () => {
+describe('check usage errors', () => {
   test.each([
     [[], 'What to check? npm run --silent check -- <file>'],
     [['a', 'b'], 'One file at a time: a, b.'],
@@ -171,52 +171,55 @@ describe('what it cannot do is said in one sentence', () => {
     [['a', '--model', 'stack'], '--model is one of auto, register, update-register,'],
     [['a', '--colour'], 'Unknown option "--colour".'],
     [['a', '--lang', 'fr'], '--lang is one of en, hi-Latn, hi, not "fr".'],
-  ])('%j', async (argv, message) => {
+  ])('rejects the arguments %j with a one-sentence message', async (argv, message) => {
     const said = await check(argv).catch((error: unknown) => error);
     expect(said).toBeInstanceOf(UsageError);
     expect((said as UsageError).message).toContain(message);
   });
 });
 
-describe('recorded histories with known verdicts', () => {
+describe('check on recorded histories with known verdicts', () => {
   const shared = new URL('../../../shared/histories/', import.meta.url);
   const files = existsSync(shared)
     ? readdirSync(shared).filter((name) => name.endsWith('.jsonl'))
     : [];
   if (files.length === 0) console.log('skipped: ../shared/histories is absent');
 
-  test.runIf(files.length > 0)('each gets its verdict at its event', async () => {
-    const counts: Record<string, number> = {};
-    for (const name of files) {
-      const file = new URL(name, shared);
-      const known = readFileSync(file, 'utf8')
-        .trim()
-        .split('\n')
-        .map(
-          (line) =>
-            JSON.parse(line) as { id: string; firstBad?: number; expected: object | string },
+  test.runIf(files.length > 0)(
+    'reports the expected verdict and first bad event for every history',
+    async () => {
+      const counts: Record<string, number> = {};
+      for (const name of files) {
+        const file = new URL(name, shared);
+        const known = readFileSync(file, 'utf8')
+          .trim()
+          .split('\n')
+          .map(
+            (line) =>
+              JSON.parse(line) as { id: string; firstBad?: number; expected: object | string },
+          );
+        const { objects } = await checked(file.pathname);
+        const results = objects.map(({ id, verdict, firstBad, rc, ra, cc }) =>
+          verdict === undefined
+            ? { id, expected: { rc, ra, cc } }
+            : { id, expected: verdict === 'ok' ? 'ok' : 'bad', firstBad },
         );
-      const { objects } = await checked(file.pathname);
-      const told = objects.map(({ id, verdict, firstBad, rc, ra, cc }) =>
-        verdict === undefined
-          ? { id, expected: { rc, ra, cc } }
-          : { id, expected: verdict === 'ok' ? 'ok' : 'bad', firstBad },
-      );
-      expect(told).toEqual(
-        known.map(({ id, expected, firstBad }) =>
-          typeof expected === 'string' ? { id, expected, firstBad } : { id, expected },
-        ),
-      );
-      counts[name] = told.length;
-    }
-    console.log('checked', counts);
-  });
+        expect(results).toEqual(
+          known.map(({ id, expected, firstBad }) =>
+            typeof expected === 'string' ? { id, expected, firstBad } : { id, expected },
+          ),
+        );
+        counts[name] = results.length;
+      }
+      console.log('checked', counts);
+    },
+  );
 });
 
 const HISTORY = (model: string, init: string, ...events: readonly string[]): string =>
   `{"id":"one","model":"${model}","init":${init},"events":[${events.join(',')}]}`;
 
-test('what cannot be told is not decided, in words as in the exit code', async () => {
+test('check explains that a causal history with duplicate writes is undecidable, and exits with 3', async () => {
   const write = '[0,"invoke","write",1],[0,"ok","write",1]';
   const read = '[1,"invoke","read",null],[1,"ok","read",1]';
   const path = put('twice.jsonl', HISTORY('register', '0', write, write, read));
@@ -227,7 +230,7 @@ test('what cannot be told is not decided, in words as in the exit code', async (
   });
 });
 
-test('a map is the same map in whatever order its fields stand', async () => {
+test('check treats maps with the same fields in a different order as equal', async () => {
   const read = '[1,"invoke","read",null],[1,"ok","read",{"b":[{"d":2,"c":1}],"a":1}]';
   const path = put('maps.jsonl', HISTORY('register', '{"a":1,"b":[{"c":1,"d":2}]}', read));
   expect(await checked(path)).toMatchObject({ code: 0, objects: [{ verdict: 'ok' }] });

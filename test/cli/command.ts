@@ -1,4 +1,4 @@
-/** Runs the command line as a user does, in a process of its own. */
+/** Runs the CLI in a child process, as a user would. */
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -11,7 +11,7 @@ export interface Finished {
   readonly stderr: string;
 }
 
-/** `folder` holds the sources to start from: this repository, or a copy of it. */
+/** Runs the CLI from the sources in `folder`: this repository, or a copy of it. */
 export function command(options: readonly string[], folder = root): Promise<Finished> {
   return new Promise((resolve, reject) => {
     const child = spawn(process.execPath, [join(folder, 'src/cli/launch.mjs'), ...options], {
@@ -26,8 +26,8 @@ export function command(options: readonly string[], folder = root): Promise<Fini
   });
 }
 
-/** The JSON that a command which must succeed prints. */
-export async function printed<T>(...options: string[]): Promise<T> {
+/** Runs a command with `--json` and parses its output. Throws if the exit code is not 0. */
+export async function commandJson<T>(...options: string[]): Promise<T> {
   const { code, stdout, stderr } = await command([...options, '--json']);
   if (code !== 0) throw new Error(`exit ${code}: ${stderr}`);
   return JSON.parse(stdout) as T;

@@ -1,4 +1,3 @@
-/** A scenario file with a timeline of faults, on the command line. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -24,7 +23,7 @@ const scenario: Scenario = {
   ],
 };
 
-test('it runs, its trace shows every fault as a band, and its link replays to the same hash', async () => {
+test('a scenario file’s faults appear as spans in the trace, and its link replays to the same hash', async () => {
   const [file, trace] = [join(folder, 'hard-day.json'), join(folder, 'trace.json')];
   writeFileSync(file, JSON.stringify(scenario));
   const simulate = async (...options: string[]): Promise<Record<string, unknown>> => {
@@ -32,7 +31,7 @@ test('it runs, its trace shows every fault as a band, and its link replays to th
     expect({ code, stderr }).toEqual({ code: 0, stderr: '' });
     return JSON.parse(stdout) as Record<string, unknown>;
   };
-  const said = await simulate(file, '--until', '5s', '--trace', trace);
+  const report = await simulate(file, '--until', '5s', '--trace', trace);
   const { traceEvents } = JSON.parse(readFileSync(trace, 'utf8')) as {
     traceEvents: { name: string; pid: number; ph: string; ts: number; dur: number }[];
   };
@@ -46,6 +45,6 @@ test('it runs, its trace shows every fault as a band, and its link replays to th
   expect(find('held: vashi to worli')).toEqual([SECOND, 3 * SECOND]);
   expect(find('paused: andheri')).toEqual([2 * SECOND, 4 * SECOND]);
   expect(find('storm: harbour')[0]).toBe(2 * SECOND);
-  const replayed = await simulate(said['link'] as string, '--until', '5s');
-  expect(replayed['traceHash']).toBe(said['traceHash']);
+  const replayed = await simulate(report['link'] as string, '--until', '5s');
+  expect(replayed['traceHash']).toBe(report['traceHash']);
 }, 60_000);

@@ -1,4 +1,4 @@
-/** Network interfaces for a server under test, so that it never names this machine's own. */
+/** Builds fake network interfaces, so that a server under test never prints this machine's addresses. */
 import type { NetworkInterfaceInfo } from 'node:os';
 import type { Interfaces } from '../../src/cli/network.ts';
 
@@ -13,7 +13,7 @@ export const interfacesOf = (byName: Readonly<Record<string, readonly string[]>>
     ]),
   );
 
-/** A second loopback address stands in for the Wi-Fi. */
+/** Fake interfaces in which a second loopback address plays the Wi-Fi address. */
 export const CLASSROOM = interfacesOf({ lo: ['127.0.0.1'], wlan0: ['127.0.0.2'] });
 
 /** macOS has only 127.0.0.1 unless it is given aliases. */

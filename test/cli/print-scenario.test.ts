@@ -1,19 +1,19 @@
-/** `simulate --print-scenario`, and options as people type them. */
+/** Tests `simulate --print-scenario` and lenient parsing of options. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import type { Report } from '../../src/cli/report.ts';
+import type { RunReport } from '../../src/cli/report.ts';
 import { simulate } from '../../src/cli/simulate.ts';
-import type { Finding } from '../../src/cli/usage.ts';
+import type { CommandResult } from '../../src/cli/usage.ts';
 import { BUILT_IN, builtIn } from '../../src/engine/index.ts';
 import { ms, pay, runOf } from '../engine/runs.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'cap-local-print-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-const output = async (...argv: string[]) => (await simulate(argv)) as Finding;
-const report = async (...argv: string[]): Promise<Report> =>
+const output = async (...argv: string[]) => (await simulate(argv)) as CommandResult;
+const report = async (...argv: string[]): Promise<RunReport> =>
   JSON.parse((await output(...argv, '--until', '1.5s', '--json')).text);
 
 function saved(text: string): string {
@@ -24,10 +24,10 @@ function saved(text: string): string {
 
 const strategiesOf = (name: string): string[] => Object.keys(builtIn(name)!.strategies ?? {});
 
-/** The large ones only at full size. */
+/** Scenarios with 150 or more clients are tested only with PROVE=1. */
 const PRINTED = BUILT_IN.filter(({ clients }) => process.env['PROVE'] || clients.length < 150);
 
-const ASKED: string[][] = [
+const ARGUMENT_LISTS: string[][] = [
   ...PRINTED.flatMap(({ name }) => [
     [name],
     ...strategiesOf(name).map((strategy) => [name, '--strategy', strategy]),
@@ -36,8 +36,8 @@ const ASKED: string[][] = [
   ['mumbai-island-cut', '--as-shipped', '--set', 'fibres.harbour.latency=40ms'],
 ];
 
-test.each(ASKED.map((argv) => [argv.join(' '), argv] as const))(
-  '%s, printed, gives the same run and promises without options',
+test.each(ARGUMENT_LISTS.map((argv) => [argv.join(' '), argv] as const))(
+  'the printed scenario for %s reproduces the run and its invariants without options',
   async (_, argv) => {
     const { traceHash, mode, invariants } = await report(...argv);
     const file = saved((await output(...argv, '--print-scenario')).text);
@@ -45,28 +45,28 @@ test.each(ASKED.map((argv) => [argv.join(' '), argv] as const))(
   },
 );
 
-test("a saved run's interventions join the timeline, and its seed is named", async () => {
+test('printing a saved run moves its interventions into the timeline and reports its seed', async () => {
   const run = runOf({ seed: 9, interventions: [pay(ms(1100), 'asha', 30)] });
   const { text, complaint } = await output(saved(JSON.stringify(run)), '--print-scenario');
   expect(JSON.parse(text).timeline).toEqual(run.interventions);
   expect(complaint).toContain('Run it with --seed 9');
 });
 
-test('strategies stay in the file unless one is chosen', async () => {
+test('the printed scenario keeps its strategies unless --strategy selects one', async () => {
   const printed = async (...argv: string[]) =>
     JSON.parse((await output('trains', '--print-scenario', ...argv)).text);
   expect((await printed()).strategies).toEqual(builtIn('trains')!.strategies);
   expect(await printed('--strategy', strategiesOf('trains')[0]!)).not.toHaveProperty('strategies');
 });
 
-test('an option that needs a run is refused beside it', async () => {
+test('rejects --runs combined with --print-scenario', async () => {
   await expect(output('mumbai', '--print-scenario', '--runs', '3')).rejects.toThrow(
     'leave out --runs',
   );
 });
 
 test.each(['en', 'hi-Latn', 'hi'])(
-  'a misspelled strategy is answered with the choices (%s)',
+  'a misspelled strategy is rejected with a list of the valid ones (%s)',
   async (language) => {
     await expect(output('paytm', '--strategy', 'walet', '--lang', language)).rejects.toThrow(
       strategiesOf('paytm').join(', '),
@@ -74,11 +74,11 @@ test.each(['en', 'hi-Latn', 'hi'])(
   },
 );
 
-test('a strategy for a scenario without any is refused as such', async () => {
+test('rejects --strategy for a scenario that has no strategies', async () => {
   await expect(output('mumbai', '--strategy', 'quick')).rejects.toThrow('This scenario has none.');
 });
 
-test('names and values of options may have any letter case, and give the same link', async () => {
+test('mixed-case names and option values produce the same link as the canonical spelling', async () => {
   const clean = await report('mumbai', '--mode', 'tunable', '--set', 'services.main.read=ALL');
   const typed = await report('Mumbai', '--mode', 'Tunable', '--set', 'Services.main.read = all');
   expect(typed.link).toBe(clean.link);

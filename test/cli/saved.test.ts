@@ -1,17 +1,17 @@
-/** Files of the page and of people on the command line: to the moment they were saved, and with what is odd told. */
+/** Tests `simulate` on saved runs and hand-written files: where the run ends, and which warnings appear. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import type { Report } from '../../src/cli/report.ts';
+import type { RunReport } from '../../src/cli/report.ts';
 import { simulate } from '../../src/cli/simulate.ts';
 import { UsageError } from '../../src/cli/usage.ts';
-import type { Finding } from '../../src/cli/usage.ts';
+import type { CommandResult } from '../../src/cli/usage.ts';
 import type { Run, Scenario } from '../../src/engine/index.ts';
 import { encodeLink } from '../../src/share/link.ts';
-import { textOf } from '../../src/store/files/documents.ts';
+import { runFileText } from '../../src/store/persistence/documents.ts';
 import { ISLAND, pay, runOf } from '../engine/runs.ts';
-import { smallDraft } from '../../src/store/draft/draft.ts';
+import { smallDraft } from '../../src/store/editor/draft.ts';
 import { command } from './command.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
@@ -28,11 +28,11 @@ function put(name: string, data: unknown): string {
   return file;
 }
 
-/** What it prints as JSON, and its lines on stderr. */
-async function told(...options: string[]) {
-  const { text, code, complaint } = (await simulate([...options, '--json'])) as Finding;
+/** Runs `simulate --json` and returns the parsed report and the stderr lines. */
+async function simulateJson(...options: string[]) {
+  const { text, code, complaint } = (await simulate([...options, '--json'])) as CommandResult;
   expect(code).toBe(0);
-  const report = JSON.parse(text) as Report & { readonly warnings: readonly string[] };
+  const report = JSON.parse(text) as RunReport & { readonly warnings: readonly string[] };
   return { report, lines: complaint?.split('\n') ?? [] };
 }
 
@@ -45,48 +45,48 @@ async function refusal(...options: string[]): Promise<string> {
 const CUT_AT = 95_800_000;
 const saved: Run = runOf({ interventions: [{ kind: 'cut', at: CUT_AT, fibres: [...ISLAND] }] });
 
-test('a saved run is simulated up to its last act, or to the moment of its link', async () => {
-  const file = await told(put('run.json', saved));
+test('simulates a saved run up to its last intervention, and a link up to its playhead', async () => {
+  const file = await simulateJson(put('run.json', saved));
   expect(file.report.simulatedMs).toBe(95_800);
   const link = encodeLink({ run: saved, playhead: 97_000_000 });
   if (!link.ok) throw new Error(link.problem.kind);
-  const linked = await told(link.value);
+  const linked = await simulateJson(link.value);
   expect(linked.report.simulatedMs).toBe(97_000);
   expect([...file.lines, ...linked.lines]).toEqual([]);
 });
 
-test('a file keeps the moment on screen, and a late payment gets its answer', async () => {
-  const kept = await told(put('kept.json', textOf(saved, 96_500_000)));
-  expect(kept.report.simulatedMs).toBe(96_500);
+test('simulates a file up to its saved playhead, and long enough for a late payment to complete', async () => {
+  const withPlayhead = await simulateJson(put('kept.json', runFileText(saved, 96_500_000)));
+  expect(withPlayhead.report.simulatedMs).toBe(96_500);
   const run = runOf({ interventions: [pay(70_000_000, 'asha', 100)] });
-  const paid = await told(put('paid.json', run));
+  const paid = await simulateJson(put('paid.json', run));
   expect(paid.report.operations).toMatchObject({ ok: 1, unknown: 0 });
   expect(await refusal(put('odd.json', { ...saved, playhead: 'now' }))).toContain('playhead');
 });
 
-test('where the end was chosen, what comes after it is told', async () => {
-  const { report, lines } = await told(put('run.json', saved), '--until', '30s');
+test('warns about interventions that fall after the chosen end time', async () => {
+  const { report, lines } = await simulateJson(put('run.json', saved), '--until', '30s');
   expect(report.simulatedMs).toBe(30_000);
   expect(report.warnings).toEqual([
     'Left out: 1 intervention after 30 s. --until 95.8s plays all.',
   ]);
   expect(lines).toEqual(report.warnings.map((text) => `Warning: ${text}`));
-  // A story that is cut short is no news; one that goes on behind its own end is.
+  // No warning if --until truncates a scenario's timeline, only if the timeline exceeds its own duration.
   const draft = smallDraft();
   const cut = { kind: 'cut' as const, at: 20_000_000, fibres: [draft.fibres[0]!.id] };
-  const story: Scenario = { ...draft, timeline: [cut] };
-  expect((await told(put('story.json', story), '--until', '5s')).lines).toEqual([]);
-  const late = await told(put('late.json', { ...story, duration: 10_000_000 }));
+  const scripted: Scenario = { ...draft, timeline: [cut] };
+  expect((await simulateJson(put('story.json', scripted), '--until', '5s')).lines).toEqual([]);
+  const late = await simulateJson(put('late.json', { ...scripted, duration: 10_000_000 }));
   expect(late.report.warnings).toEqual([
     'Left out: 1 intervention after 10 s. --until 20s plays all.',
   ]);
 });
 
-test('a rule that a file keeps from being what it says is told of, unless an option set it', async () => {
+test('warns when the file’s settings override --mode, unless --set gave the same setting', async () => {
   const draft = smallDraft();
   const main = { ...draft.services['main']!, mode: 'tunable' as const, read: 'ALL' as const };
   const file = put('own.json', { ...draft, services: { main } });
-  const { report, lines } = await told(file, '--mode', 'ap', '--until', '1s');
+  const { report, lines } = await simulateJson(file, '--mode', 'ap', '--until', '1s');
   expect(report.mode).toBe('ap');
   expect(lines).toHaveLength(1);
   expect(report.warnings[0]).toContain('services.main.read=ALL');
@@ -95,36 +95,54 @@ test('a rule that a file keeps from being what it says is told of, unless an opt
     ['--mode', 'ap', '--set', 'services.main.read=ALL'],
     [],
   ]) {
-    expect((await told(file, ...options, '--until', '1s')).lines).toEqual([]);
+    expect((await simulateJson(file, ...options, '--until', '1s')).lines).toEqual([]);
   }
   const fixed = put('fixed.json', { ...draft, services: { main: { ...main, switchable: false } } });
-  expect((await told(fixed, '--mode', 'ap', '--until', '1s')).lines[0]).toContain('switchable');
+  expect((await simulateJson(fixed, '--mode', 'ap', '--until', '1s')).lines[0]).toContain(
+    'switchable',
+  );
 });
 
-test('a slip of unit is told of with its line; of many, how many more there are', async () => {
+test('warns about a likely unit error with its line number, and summarises further warnings as a count', async () => {
   const draft = smallDraft();
   const fast = { ...draft.fibres[0]!, latency: { kind: 'constant', micros: 15 } };
   const more = Array.from({ length: 5 }, (_, i) => ({ ...fast, id: `cable-${i}` }));
   const file = put('fast.json', { ...draft, fibres: [fast] });
-  const { report, lines } = await told(file, '--until', '1s');
+  const { report, lines } = await simulateJson(file, '--until', '1s');
   expect(lines).toEqual([
     expect.stringMatching(/fast\.json, line \d+: fibres\.0\.latency\.micros: /),
   ]);
   expect(report.warnings).toEqual([
     expect.stringMatching(/^fibres\.0\.latency\.micros: .* is it 15 ms\?$/),
   ]);
-  const many = await told(put('many.json', { ...draft, fibres: more, cuts: [] }), '--until', '1s');
+  const many = await simulateJson(
+    put('many.json', { ...draft, fibres: more, cuts: [] }),
+    '--until',
+    '1s',
+  );
   expect(many.lines).toHaveLength(4);
   expect(many.lines[3]).toContain('2 more');
-  // An option stands in no line of the file.
+  // A warning about a --set value has no line number.
   const sound = put('sound.json', draft);
-  const set = await told(sound, '--until', '1s', '--set', `fibres.${fast.id}.latency.max=60s`);
+  const set = await simulateJson(
+    sound,
+    '--until',
+    '1s',
+    '--set',
+    `fibres.${fast.id}.latency.max=60s`,
+  );
   expect(set.lines).toEqual([]);
-  const option = await told(sound, '--until', '1s', '--set', `fibres.${fast.id}.latency.min=15us`);
+  const option = await simulateJson(
+    sound,
+    '--until',
+    '1s',
+    '--set',
+    `fibres.${fast.id}.latency.min=15us`,
+  );
   expect(option.lines).toEqual([expect.stringMatching(/^Warning: fibres\.0\.latency\.min: /)]);
 });
 
-test('a setting that breaks a run is refused with the line it stands in, one of an option without', async () => {
+test('an invalid setting is reported with its line number if it is in the file, and without one if from --set', async () => {
   const settings = [
     { path: 'clients.asha.deadline', value: '2 s' },
     { path: 'clients.asha.deadline', value: 'long' },
@@ -135,15 +153,15 @@ test('a setting that breaks a run is refused with the line it stands in, one of 
     `bad.json, line ${line}: clients.0.deadline`,
   );
   const file = put('run.json', saved);
-  const said = await refusal(file, '--set', 'clients.asha.deadline=long');
-  expect(said).toMatch(/^clients\.0\.deadline should be a time/);
+  const message = await refusal(file, '--set', 'clients.asha.deadline=long');
+  expect(message).toMatch(/^clients\.0\.deadline should be a time/);
 });
 
-test('a file with units and comments has the hash of the plain one; a flaw is one line on stderr', async () => {
+test('units and comments do not change a file’s trace hash; a syntax error prints one line on stderr', async () => {
   const draft = { ...smallDraft(), duration: 1_000_000 };
-  const plain = await told(put('plain.json', draft));
+  const plain = await simulateJson(put('plain.json', draft));
   const text = JSON.stringify(draft, null, 2).replace('1000000,', '"1 s", // short');
-  const typed = await told(put('typed.json', text));
+  const typed = await simulateJson(put('typed.json', text));
   expect(typed.report.traceHash).toBe(plain.report.traceHash);
   expect(typed.report.link).toBe(plain.report.link);
   const flawed = put('flawed.json', text.replace('"detectionDelay"', 'detectionDelay'));

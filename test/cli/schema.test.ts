@@ -1,4 +1,4 @@
-/** The published JSON Schema: up to date, described throughout, and of one mind with the engine. */
+/** Checks that the published JSON Schema is current and agrees with the engine's validator. */
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import * as fc from 'fast-check';
 import { readFileSync } from 'node:fs';
@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { scenarioJsonSchema } from '../../src/cli/schema.ts';
 import { BUILT_IN, LIMITS } from '../../src/engine/index.ts';
 import { parseScenario } from '../../src/engine/scenario/schema.ts';
-import { schemaDescriptions, schemaTitles } from '../../src/words/cli/schema.ts';
+import { schemaDescriptions, schemaTitles } from '../../src/i18n/cli/schema.ts';
 import { RICH } from '../links/rich.ts';
 import { command } from './command.ts';
 
@@ -14,23 +14,23 @@ const published = readFileSync(
   new URL('../../public/scenario.schema.json', import.meta.url),
   'utf8',
 );
-// Strict, but for types that a kind decides.
+// Strict mode, except `strictTypes`: some types in the schema depend on a `kind` field.
 const validate = new Ajv2020({ strict: true, strictTypes: false }).compile(
   JSON.parse(published) as object,
 );
 
-test('the published file is what the engine’s schema says, and what the command prints', async () => {
+test('the published schema equals the generated one and the output of the schema command', async () => {
   expect(published).toBe(scenarioJsonSchema());
   expect(await command(['schema'])).toEqual({ code: 0, stdout: published, stderr: '' });
 });
 
-test('it has no title or description that stands nowhere', () => {
+test('every schema title and description in the catalogue appears in the published schema', () => {
   const texts = [...Object.values(schemaDescriptions), ...Object.values(schemaTitles)];
   expect(texts.filter((text) => !published.includes(JSON.stringify(text)))).toEqual([]);
 });
 
 test.each([...BUILT_IN, RICH].map((scenario) => [scenario.name, scenario] as const))(
-  '%s is valid by it, and by the engine',
+  '%s passes both the JSON Schema and the engine’s validator',
   (_, scenario) => {
     validate(scenario);
     expect(validate.errors ?? []).toEqual([]);
@@ -38,7 +38,7 @@ test.each([...BUILT_IN, RICH].map((scenario) => [scenario.name, scenario] as con
   },
 );
 
-test('a file with units, comments aside, is valid by it; so is one that names it', () => {
+test('the schema accepts times written with units, and a file that references the schema', () => {
   const text = JSON.stringify(RICH).replaceAll(
     /"(at|deadline|duration|min)":(\d+)/g,
     '"$1":"$2 us"',
@@ -49,7 +49,7 @@ test('a file with units, comments aside, is valid by it; so is one that names it
   expect(validate.errors ?? []).toEqual([]);
 });
 
-test('whatever may be as long as a time can be written as one', () => {
+test('every time field in the schema also accepts a string with a unit', () => {
   const longest = [LIMITS.duration, LIMITS.latency, LIMITS.timer].join('|');
   const [, ...after] = JSON.stringify(JSON.parse(published)).split(
     new RegExp(`"maximum":(?:${longest})\\b`),
@@ -58,7 +58,7 @@ test('whatever may be as long as a time can be written as one', () => {
   expect(after.filter((text) => !text.startsWith('},{"$ref":"#/$defs/time"}'))).toEqual([]);
 });
 
-test('what it refuses the engine refuses, and it misses only what refers or counts', () => {
+test('the schema accepts all that the engine accepts, and misses only cross-reference and limit errors', () => {
   const fields = (value: unknown, path: string[] = []): string[][] =>
     typeof value !== 'object' || value === null
       ? []
@@ -67,9 +67,9 @@ test('what it refuses the engine refuses, and it misses only what refers or coun
           ...fields(part, [...path, name]),
         ]);
   const paths = fields(RICH);
-  // Not an empty list: to the engine it is an object without fields.
+  // `[]` is left out: the engine treats an empty array as an object without fields.
   const change = fc.constantFrom<unknown>(undefined, null, -1, 0.5, 'x', '', {}, true, 1e9);
-  // What a path of a setting names counts as one of these, and so does what a strategy puts there.
+  // Error kinds that JSON Schema cannot detect. Bad setting paths and strategy values are also beyond it.
   const beyond = /unknown-(reference|field)|duplicate|contradicts|unreachable|too-|out-of-range/;
   fc.assert(
     fc.property(fc.constantFrom(...paths), change, (path, value) => {

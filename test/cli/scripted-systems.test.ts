@@ -3,30 +3,30 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import type { Report } from '../../src/cli/report.ts';
+import type { RunReport } from '../../src/cli/report.ts';
 import { simulate } from '../../src/cli/simulate.ts';
 import { systems } from '../../src/cli/systems.ts';
-import type { Finding } from '../../src/cli/usage.ts';
+import type { CommandResult } from '../../src/cli/usage.ts';
 import { BUILT_IN_SYSTEMS } from '../../src/engine/internal.ts';
 import { decodeLink } from '../../src/share/link.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'cap-local-system-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-async function reportOf(...options: string[]): Promise<Report> {
-  const { text } = (await simulate([...options, '--until', '5s', '--json'])) as Finding;
-  return { ...(JSON.parse(text) as Report), wallMs: 0 };
+async function reportOf(...options: string[]): Promise<RunReport> {
+  const { text } = (await simulate([...options, '--until', '5s', '--json'])) as CommandResult;
+  return { ...(JSON.parse(text) as RunReport), wallMs: 0 };
 }
 
 test.each(BUILT_IN_SYSTEMS.filter(({ scenario, freePlay }) => !freePlay && scenario.timeline[0]))(
-  '$scenario.name gives one run by its name, its printed file and its link',
+  '$scenario.name produces the same run from its name, its printed file and its link',
   async ({ scenario, readings }) => {
     const report = await reportOf(scenario.name.toUpperCase());
     expect(report.operations.ok).toBeGreaterThan(0);
     expect(Object.keys(report.readings)).toEqual(expect.arrayContaining(Object.keys(readings)));
 
     const path = join(folder, 'system.json');
-    writeFileSync(path, ((await systems([scenario.name, '--print'])) as Finding).text);
+    writeFileSync(path, ((await systems([scenario.name, '--print'])) as CommandResult).text);
     const { link: _, ...result } = report;
     expect(await reportOf(path)).toMatchObject(result);
 

@@ -1,4 +1,4 @@
-/** The server of the installed package, on a small page of its own. */
+/** Tests the installed package's HTTP server against a small fixture page. */
 import { once } from 'node:events';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { Server, request } from 'node:http';
@@ -16,7 +16,7 @@ import type { Interfaces } from '../../src/cli/network.ts';
 import { serveCommand } from '../../src/cli/serve.ts';
 import { UsageError } from '../../src/cli/usage.ts';
 import { CLASSROOM, HAS_SECOND_LOOPBACK, interfacesOf } from './interfaces.ts';
-import { occupied } from './shell.ts';
+import { occupyPort } from './shell.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'cap-local-serve-'));
 const dist = join(folder, 'dist');
@@ -54,7 +54,7 @@ const serve = (options: string[], page = dist, interfaces = () => CLASSROOM) =>
 const started = async (...options: string[]): Promise<string> =>
   /http:\S+/.exec((await serve(['--port', '0', ...options])) as string)![0];
 
-/** `fetch` would resolve the dots of a path before sending it. */
+/** Uses `request` because `fetch` would normalise `..` in the path before sending it. */
 async function statusOf(address: string, path: string): Promise<number | undefined> {
   const [response] = (await once(request(address, { path }).end(), 'response')) as [
     IncomingMessage,
@@ -62,7 +62,7 @@ async function statusOf(address: string, path: string): Promise<number | undefin
   return response.resume().statusCode;
 }
 
-test('every file comes with the type, caching and policy that `npm start` gives it', async () => {
+test('serves every file with the same content type, caching and CSP headers as `npm start`', async () => {
   const ours = await started();
   const options = { host: '127.0.0.1', port: 0 };
   const plugins = [workerPolicy(), networkFile()];
@@ -70,7 +70,7 @@ test('every file comes with the type, caching and policy that `npm start` gives 
   const seen = async (address: string) => {
     const response = await fetch(address);
     const names = ['content-type', 'cache-control', 'content-security-policy'];
-    // Vite names the page's charset for some of its addresses only.
+    // Vite adds the charset for only some URLs, so ignore it.
     const values = names.map((name) => response.headers.get(name)?.replace(';charset=utf-8', ''));
     return [await response.text(), ...values];
   };
@@ -83,7 +83,7 @@ test('every file comes with the type, caching and policy that `npm start` gives 
   expect(await seen(`${ours}assets/worker.js`)).toContain("default-src 'none'; script-src 'self'");
 });
 
-test('it listens on the loopback interface, and serves nothing but the files of the page', async () => {
+test('listens on loopback only, and serves nothing outside the page’s files', async () => {
   const address = await started();
   expect((listens.mock.contexts.at(-1) as Server).address()).toMatchObject({
     address: '127.0.0.1',
@@ -101,14 +101,14 @@ test('it listens on the loopback interface, and serves nothing but the files of 
   expect(await statusOf(address, '/sw.js')).toBe(200);
 });
 
-test('a file that the browser has is not sent again', async () => {
+test('replies 304 when If-None-Match matches the file’s ETag', async () => {
   const address = await started();
   const headers = { 'If-None-Match': (await fetch(address)).headers.get('etag')! };
   expect((await fetch(address, { headers })).status).toBe(304);
   expect((await fetch(`${address}sw.js`, { headers })).status).toBe(200);
 });
 
-/** The bytes as they travel: `fetch` would decompress them. */
+/** Returns the raw response bytes; `fetch` would decompress them. */
 async function sent(url: string, headers: Record<string, string>) {
   const [response] = (await once(request(url, { headers }).end(), 'response')) as [IncomingMessage];
   return { status: response.statusCode, headers: response.headers, body: await buffer(response) };
@@ -131,7 +131,7 @@ test.each([
   expect(body.length < SCRIPT.length / 10).toBe(isCompressed);
 });
 
-test('each coding has its own ETag, and pictures and fonts are not compressed again', async () => {
+test('each encoding has its own ETag, and images and fonts are not gzipped', async () => {
   const address = await started();
   const gzip = { 'Accept-Encoding': 'gzip' };
   const known = { 'If-None-Match': (await sent(address, gzip)).headers.etag! };
@@ -156,14 +156,14 @@ test.runIf(HAS_SECOND_LOOPBACK)(
   },
 );
 
-test('on the loopback interface it says that no other device can open it', async () => {
+test('when bound to loopback, reports that no other device can connect', async () => {
   const printed = await serve(['--port', '0']);
   expect(printed).toContain('Only this computer can open it');
   expect(urlsIn(printed)).toHaveLength(1);
   expect(await networkOf(urlsIn(printed)[0]!)).toEqual([]);
 });
 
-test('without a network it says so, and gives the page the address of one joined later', async () => {
+test('reports that no network was found, and serves the address of a network joined later', async () => {
   const interfaces = vi.fn((): Interfaces => {
     throw new Error('not permitted');
   });
@@ -174,7 +174,7 @@ test('without a network it says so, and gives the page the address of one joined
   expect(await networkOf(own)).toEqual([own.replace('127.0.0.1', '127.0.0.2')]);
 });
 
-test('Wi-Fi comes before containers and VPNs, and IPv6 only where the server listens on it', () => {
+test('lists Wi-Fi addresses before containers and VPNs, and IPv6 only if the server listens on it', () => {
   const interfaces = interfacesOf({
     lo: ['127.0.0.1', '::1'],
     docker0: ['192.0.2.1'],
@@ -190,7 +190,7 @@ test('Wi-Fi comes before containers and VPNs, and IPv6 only where the server lis
   expect(hosts('198.51.100.7', 'IPv4')).toEqual([]);
 });
 
-test('--open hands the address to the browser', async () => {
+test('--open passes the server’s URL to the browser', async () => {
   const [browser, opened] = [join(folder, 'browser'), join(folder, 'opened')];
   writeFileSync(browser, `#!/bin/sh\nprintf %s "$1" > "${opened}"\n`, { mode: 0o755 });
   vi.stubEnv('BROWSER', browser);
@@ -198,7 +198,7 @@ test('--open hands the address to the browser', async () => {
   await expect.poll(() => readFileSync(opened, 'utf8'), { timeout: 60_000 }).toBe(address);
 });
 
-test('without a browser --open says so, and serves all the same', async () => {
+test('--open warns if no browser can be started, and still serves the page', async () => {
   vi.stubEnv('BROWSER', join(folder, 'no-browser'));
   const stderr = vi.spyOn(process.stderr, 'write').mockReturnValue(true);
   try {
@@ -209,8 +209,8 @@ test('without a browser --open says so, and serves all the same', async () => {
   }
 });
 
-test('a port in use is named, with what to do', async () => {
-  const { server, port } = await occupied();
+test('reports a port that is in use and suggests --port', async () => {
+  const { server, port } = await occupyPort();
   const refused = await serve(['--port', String(port)]).catch((error: unknown) => error);
   server.close();
   expect(refused).toBeInstanceOf(UsageError);
@@ -226,11 +226,11 @@ test.each([
   [['--prot', '80'], 'Unknown option "--prot".'],
   [['--open', '8080'], 'Unexpected "8080"'],
   [['--port', 'x', '--lang', 'hi'], 'पूर्ण संख्या'],
-])('%j is refused', async (options, said) => {
-  await expect(serve(options)).rejects.toThrow(said);
+])('rejects the options %j', async (options, message) => {
+  await expect(serve(options)).rejects.toThrow(message);
 });
 
-test('a missing page is named', async () => {
+test('reports the folder in which the built page is missing', async () => {
   await expect(serve(['--port', '0'], folder)).rejects.toThrow(
     `The page is missing from ${folder}`,
   );

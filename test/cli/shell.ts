@@ -11,7 +11,7 @@ import type { Finished } from './command.ts';
 
 type Environment = Readonly<Record<string, string>>;
 
-/** What npm, git hooks and the test runner have added; `NODE_ENV=test` would build a different page. */
+/** Variables set by npm, git hooks and Vitest, hidden from child processes. `NODE_ENV=test` would change the build. */
 const INHERITED =
   /^(npm_(command|lifecycle_|package_|config_local_prefix)|GIT_(DIR|INDEX|WORK)|VITEST|NODE_ENV$|PROVE$)/;
 
@@ -20,7 +20,7 @@ function start(line: string, cwd: string, more: Environment) {
   const quiet = { npm_config_audit: 'false', npm_config_update_notifier: 'false' };
   // `npx` must never fetch a package of this name from the registry.
   const env = { ...Object.fromEntries(own), ...quiet, npm_config_yes: 'false', ...more };
-  // In a process group of its own, so that a server can be stopped together with the npm that started it.
+  // Use a separate process group, so that a server can be killed along with the npm that started it.
   const child = spawn(line, { cwd, env, shell: true, detached: true, stdio: 'pipe' });
   child.stdin.end();
   const output = { stdout: '', stderr: '' };
@@ -34,14 +34,18 @@ export const shell = (line: string, cwd: string, more: Environment = {}): Promis
   start(line, cwd, more).finished;
 
 /** Resolves to stdout; rejects with all output unless the exit code is 0. */
-export async function must(line: string, cwd: string, more: Environment = {}): Promise<string> {
+export async function shellOrThrow(
+  line: string,
+  cwd: string,
+  more: Environment = {},
+): Promise<string> {
   const { code, stdout, stderr } = await shell(line, cwd, more);
   if (code !== 0) throw new Error(`${line}: exit ${code}\n${stdout}${stderr}`);
   return stdout;
 }
 
-/** Starts a server, hands the address it prints to `visit`, and stops it. Resolves to its output. */
-export async function serving(
+/** Starts a server, calls `visit` with the URL it prints, then stops it. Resolves to its output. */
+export async function withServer(
   line: string,
   cwd: string,
   visit: (address: string) => Promise<unknown>,
@@ -63,8 +67,8 @@ export async function serving(
   return finished;
 }
 
-/** A server that occupies a port of the loopback interface. */
-export async function occupied(): Promise<{ server: Server; port: number }> {
+/** Starts a server on a free loopback port, so that the port is in use. */
+export async function occupyPort(): Promise<{ server: Server; port: number }> {
   const server = createServer().listen(0, '127.0.0.1');
   await once(server, 'listening');
   return { server, port: (server.address() as AddressInfo).port };
@@ -72,7 +76,7 @@ export async function occupied(): Promise<{ server: Server; port: number }> {
 
 const GENERATED = /^(\.git|node_modules|dist.*|test-results|.*\.tgz)$/;
 
-/** What a fresh clone has, with changes that are not committed yet. */
+/** Copies the working tree without generated files: a fresh clone plus uncommitted changes. */
 export function copySources(to: string): void {
   for (const name of readdirSync(root)) {
     if (!GENERATED.test(name)) cpSync(join(root, name), join(to, name), { recursive: true });

@@ -10,9 +10,9 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import type { Many } from '../../src/cli/many.ts';
-import type { Report } from '../../src/cli/report.ts';
-import { command, printed, root } from './command.ts';
+import type { BatchReport } from '../../src/cli/batch.ts';
+import type { RunReport } from '../../src/cli/report.ts';
+import { command, commandJson, root } from './command.ts';
 
 let folder = '';
 beforeAll(async () => {
@@ -21,14 +21,14 @@ beforeAll(async () => {
 }, 60_000);
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-/** A start of the command line takes seconds on a busy machine. */
+/** Starting the CLI takes seconds on a busy machine. */
 vi.setConfig({ testTimeout: 120_000 });
 
 const CUT = ['simulate', 'mumbai-island-cut'];
-const timeless = (report: Report): Report => ({ ...report, wallMs: 0 });
+const timeless = (report: RunReport): RunReport => ({ ...report, wallMs: 0 });
 
-test('the built-in scenarios are listed', async () => {
-  const list = await printed<{ name: string; durationMs: number }[]>('simulate', '--list');
+test('--list prints the built-in scenarios', async () => {
+  const list = await commandJson<{ name: string; durationMs: number }[]>('simulate', '--list');
   expect(list.map(({ name, durationMs }) => [name, durationMs])).toEqual([
     ['mumbai', 60_000],
     ['mumbai-island-cut', 60_000],
@@ -59,9 +59,9 @@ test('the built-in scenarios are listed', async () => {
   ]);
 });
 
-describe('one run', () => {
-  test('has the documented shape, and its operations add up', async () => {
-    const report = await printed<Report>(...CUT, '--mode', 'cp', '--seed', '3');
+describe('simulate: a single run', () => {
+  test('prints a report with the documented fields and consistent totals', async () => {
+    const report = await commandJson<RunReport>(...CUT, '--mode', 'cp', '--seed', '3');
     expect(Object.keys(report)).toEqual([
       'scenario',
       'mode',
@@ -114,31 +114,37 @@ describe('one run', () => {
     expect(report.link).toMatch(/^1\.[A-Za-z0-9_-]+$/);
   });
 
-  test('is the same run again: by name, by link, in another process', async () => {
-    const first = await printed<Report>(...CUT, '--mode', 'ap', '--seed', '11');
-    const second = await printed<Report>(...CUT, '--mode', 'ap', '--seed', '11');
+  test('is reproduced in another process from the same seed or from its link', async () => {
+    const first = await commandJson<RunReport>(...CUT, '--mode', 'ap', '--seed', '11');
+    const second = await commandJson<RunReport>(...CUT, '--mode', 'ap', '--seed', '11');
     expect(timeless(second)).toEqual(timeless(first));
-    const linked = await printed<Report>('simulate', first.link!);
+    const linked = await commandJson<RunReport>('simulate', first.link!);
     expect(timeless(linked)).toEqual(timeless(first));
-    const other = await printed<Report>(...CUT, '--mode', 'ap', '--seed', '12');
+    const other = await commandJson<RunReport>(...CUT, '--mode', 'ap', '--seed', '12');
     expect(other.traceHash).not.toBe(first.traceHash);
   });
 
-  test('stops where told, and a setting reaches the run', async () => {
-    const short = await printed<Report>(...CUT, '--until', '2s');
+  test('stops at --until and applies --set', async () => {
+    const short = await commandJson<RunReport>(...CUT, '--until', '2s');
     expect(short.simulatedMs).toBe(2000);
-    const silent = await printed<Report>(...CUT, '--until', '2s', '--set', 'fibres.harbour.loss=1');
+    const silent = await commandJson<RunReport>(
+      ...CUT,
+      '--until',
+      '2s',
+      '--set',
+      'fibres.harbour.loss=1',
+    );
     expect(silent.messages.lost).toBeGreaterThan(short.messages.lost);
   });
 
-  test('takes the originals’ defaults on demand, says so, and its link has them', async () => {
-    const ours = await printed<Report>(...CUT, '--mode', 'tunable');
+  test('--as-shipped applies the upstream defaults, reports them and includes them in the link', async () => {
+    const ours = await commandJson<RunReport>(...CUT, '--mode', 'tunable');
     expect(ours).not.toHaveProperty('asShipped');
-    const shipped = await printed<Report>(...CUT, '--mode', 'tunable', '--as-shipped');
+    const shipped = await commandJson<RunReport>(...CUT, '--mode', 'tunable', '--as-shipped');
     expect(shipped).toMatchObject({ asShipped: true, asShippedExcept: [] });
-    // For 18 s of the cut the copies believe in each other.
+    // With the upstream defaults, replicas take 18 s to detect the partition.
     expect(shipped.availability.overall!).toBeLessThan(ours.availability.overall! - 0.02);
-    const linked = await printed<Report>('simulate', shipped.link!);
+    const linked = await commandJson<RunReport>('simulate', shipped.link!);
     expect(timeless(linked)).toEqual(timeless(shipped));
     const own = ['--set', 'services.main.dynamo.stamp=coordinator'];
     const { stdout, stderr } = await command([...CUT, '--mode', 'ap', '--as-shipped', ...own]);
@@ -146,24 +152,24 @@ describe('one run', () => {
     expect(stdout).toMatch(/^defaults +as etcd.* but its own services\.main\.dynamo\.stamp$/m);
   });
 
-  test('takes one of the scenario’s strategies, and its link has it', async () => {
+  test('--strategy applies one of the scenario’s strategies and includes it in the link', async () => {
     const trains = ['simulate', 'trains', '--until', '30s'];
-    const waiting = await printed<Report>(...trains, '--strategy', 'wait');
-    const guessing = await printed<Report>(...trains, '--strategy', 'guess');
+    const waiting = await commandJson<RunReport>(...trains, '--strategy', 'wait');
+    const guessing = await commandJson<RunReport>(...trains, '--strategy', 'guess');
     expect([waiting.mode, guessing.mode]).toEqual(['cp', 'ap']);
-    // Nobody is cut off: only who asks the others first takes longer.
+    // There is no partition: `wait` is slower only because it contacts other replicas first.
     expect(waiting.latencyMs.read.p50!).toBeGreaterThan(2 * guessing.latencyMs.read.p50!);
     const again = ['simulate', waiting.link!, '--until', '30s'];
-    expect(await printed<Report>(...again)).toMatchObject({
+    expect(await commandJson<RunReport>(...again)).toMatchObject({
       mode: 'cp',
       traceHash: waiting.traceHash,
     });
-    // Another one in its place brings its own mode.
-    const other = await printed<Report>(...again, '--strategy', 'guess');
+    // Overriding the link's strategy also overrides its mode.
+    const other = await commandJson<RunReport>(...again, '--strategy', 'guess');
     expect(other.traceHash).toBe(guessing.traceHash);
     const name = 'no-older-than-told';
     expect(other.invariants).toContainEqual({ name, promised: false, breaches: 0 });
-    const honest = await printed<Report>(...trains, '--strategy', 'say-how-old');
+    const honest = await commandJson<RunReport>(...trains, '--strategy', 'say-how-old');
     expect(honest.invariants).toContainEqual({ name, promised: true, breaches: 0 });
     const unknown = await command([...trains, '--strategy', 'hope']);
     expect([unknown.code, unknown.stderr]).toEqual([
@@ -172,7 +178,7 @@ describe('one run', () => {
     ]);
   });
 
-  test('prints lines for people', async () => {
+  test('prints a human-readable report without --json', async () => {
     const { code, stdout, stderr } = await command(CUT);
     expect([code, stderr]).toEqual([0, '']);
     expect(stdout).toContain('linearizable (as if there were one copy)');
@@ -180,7 +186,7 @@ describe('one run', () => {
     expect(stdout).toMatch(/^link +1\.[A-Za-z0-9_-]+$/m);
   });
 
-  test('says of a run without questions that nobody asked, not that all answers fit', async () => {
+  test('reports "no operations to check" for a run without operations, rather than linearizable', async () => {
     const { stdout } = await command(['simulate', 'mumbai', '--until', '12s']);
     expect(stdout).toMatch(/^consistency +no operations to check$/m);
     expect(stdout).toMatch(
@@ -189,9 +195,9 @@ describe('one run', () => {
   });
 });
 
-describe('many runs', () => {
-  test('are the single runs, seed by seed', async () => {
-    const many = await printed<Many>(
+describe('simulate --runs', () => {
+  test('aggregates the same results as single runs with consecutive seeds', async () => {
+    const many = await commandJson<BatchReport>(
       ...CUT,
       '--mode',
       'ap',
@@ -204,7 +210,7 @@ describe('many runs', () => {
     );
     const singles = await Promise.all(
       ['5', '6', '7'].map((seed) =>
-        printed<Report>(...CUT, '--mode', 'ap', '--seed', seed, '--until', '15s'),
+        commandJson<RunReport>(...CUT, '--mode', 'ap', '--seed', seed, '--until', '15s'),
       ),
     );
     const events = singles.map((report) => report.events).sort((a, b) => a - b);
@@ -229,28 +235,35 @@ describe('many runs', () => {
     expect(many.pooled['latencyMs.read']!.max).toBeGreaterThanOrEqual(Math.max(...reads));
   });
 
-  test('leave a null out of the count', async () => {
-    const many = await printed<Many>('simulate', 'mumbai', '--runs', '2', '--until', '1s');
+  test('excludes null values from the statistics', async () => {
+    const many = await commandJson<BatchReport>(
+      'simulate',
+      'mumbai',
+      '--runs',
+      '2',
+      '--until',
+      '1s',
+    );
     expect(many.metrics['availability.overall']).toBeUndefined();
     expect(many.pooled['latencyMs.read']).toBeNull();
     expect(many.metrics['raft.firstLeaderMs']!.count).toBe(2);
   });
 });
 
-describe('files', () => {
+describe('simulate: exported files', () => {
   type FileEvent = [number, string, string, number | number[] | null, string];
 
   async function historyOf(
     mode: string,
   ): Promise<{ model: string; init: number; events: FileEvent[] }> {
     const file = join(folder, `${mode}.jsonl`);
-    await printed<Report>(...CUT, '--mode', mode, '--history', file);
+    await commandJson<RunReport>(...CUT, '--mode', mode, '--history', file);
     const lines = readFileSync(file, 'utf8').trimEnd().split('\n');
     expect(lines).toHaveLength(1);
     return JSON.parse(lines[0]!) as { model: string; init: number; events: FileEvent[] };
   }
 
-  /** Versions from which more than one update succeeded. */
+  /** Counts successful updates whose base version another successful update also used. */
   function forks(events: readonly FileEvent[]): number {
     const seen = events
       .filter(([, type, f]) => type === 'ok' && f === 'update')
@@ -258,7 +271,7 @@ describe('files', () => {
     return seen.length - new Set(seen).size;
   }
 
-  test('a history is what checkers read: one open operation a process, versions by id', async () => {
+  test('--history writes a well-formed history: one open operation per process, versions by id', async () => {
     const { model, init, events } = await historyOf('cp');
     expect([model, init]).toEqual(['update-register', 0]);
     const open = new Map<number, FileEvent>();
@@ -281,14 +294,14 @@ describe('files', () => {
     expect(forks(events)).toBe(0);
   });
 
-  test('the history of the weak rule holds the forks that the verdict names', async () => {
+  test('an AP history contains several successful updates of the same version', async () => {
     expect(forks((await historyOf('ap')).events)).toBeGreaterThan(0);
   });
 
-  test('a trace opens in a trace viewer, and recording it changes nothing', async () => {
+  test('--trace writes Chrome trace events and does not change the run', async () => {
     const file = join(folder, 'trace.json');
-    const plain = await printed<Report>(...CUT, '--until', '12s');
-    const traced = await printed<Report>(...CUT, '--until', '12s', '--trace', file);
+    const plain = await commandJson<RunReport>(...CUT, '--until', '12s');
+    const traced = await commandJson<RunReport>(...CUT, '--until', '12s', '--trace', file);
     expect(timeless(traced)).toEqual(timeless(plain));
     const { traceEvents } = JSON.parse(readFileSync(file, 'utf8')) as {
       traceEvents: {
@@ -311,7 +324,7 @@ describe('files', () => {
   });
 });
 
-test('two that start at once on a fresh clone both work', async () => {
+test('two commands started concurrently in a fresh clone both succeed and share one cached bundle', async () => {
   const clone = join(folder, 'clone');
   mkdirSync(join(clone, 'node_modules'), { recursive: true });
   for (const name of readdirSync(join(root, 'node_modules'))) {
@@ -330,9 +343,9 @@ test('two that start at once on a fresh clone both work', async () => {
   expect(cached.filter((name) => name.startsWith('build-'))).toEqual([]);
 }, 60_000);
 
-describe('readings', () => {
-  test('a report has the common ones and those of its system, by name', async () => {
-    const { readings, availability, latencyMs, consistency } = await printed<Report>(
+describe('simulate: readings', () => {
+  test('a report includes the common readings and those of its system, keyed by name', async () => {
+    const { readings, availability, latencyMs, consistency } = await commandJson<RunReport>(
       'simulate',
       'trains',
       '--strategy',
@@ -346,10 +359,10 @@ describe('readings', () => {
     });
   });
 
-  test('a batch that asks for some has only those, with the values of a full batch', async () => {
+  test('--readings limits a batch to the named readings without changing their values', async () => {
     const batch = [...CUT, '--runs', '2', '--until', '15s'];
-    const full = await printed<Many>(...batch);
-    const few = await printed<Many>(...batch, '--readings', 'Availability, p99');
+    const full = await commandJson<BatchReport>(...batch);
+    const few = await commandJson<BatchReport>(...batch, '--readings', 'Availability, p99');
     expect(few).toEqual({
       ...full,
       metrics: {
@@ -359,7 +372,7 @@ describe('readings', () => {
     });
   });
 
-  test('an unknown one is refused with those there are', async () => {
+  test('rejects an unknown reading and lists the valid ones', async () => {
     const { code, stderr } = await command([...CUT, '--readings', 'speed']);
     expect([code, stderr]).toEqual([
       2,

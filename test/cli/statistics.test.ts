@@ -1,24 +1,24 @@
 import * as fc from 'fast-check';
 import { quantileSorted } from 'd3';
 import { expect, test } from 'vitest';
-import { numericLeaves, quantile, summarise } from '../../src/cli/statistics.ts';
+import { numericLeaves, interpolatedQuantile, summarise } from '../../src/cli/statistics.ts';
 
-test('quantiles are those of d3', () => {
+test('quantile matches d3’s quantileSorted', () => {
   const numbers = fc.array(fc.integer(), { minLength: 1, maxLength: 50 });
   fc.assert(
     fc.property(numbers, fc.double({ min: 0, max: 1, noNaN: true }), (values, share) => {
       const sorted = values.toSorted((a, b) => a - b);
-      expect(quantile(sorted, share)).toBeCloseTo(quantileSorted(sorted, share)!, 6);
+      expect(interpolatedQuantile(sorted, share)).toBeCloseTo(quantileSorted(sorted, share)!, 6);
     }),
   );
 });
 
-test('a summary counts, orders as numbers, and is null of nothing', () => {
+test('a summary counts and sorts values numerically, and is null for an empty list', () => {
   expect(summarise([10, 9, 100])).toMatchObject({ count: 3, min: 9, p50: 10, max: 100 });
   expect(summarise([])).toBeNull();
 });
 
-test('numeric leaves are named by their path; lists by name; own metrics stand at the top', () => {
+test('flattens a report’s numbers to dotted paths, keying list items by name and unprefixing metrics', () => {
   const report = {
     scenario: 'x',
     availability: { overall: 0.5, worstPlace: null },

@@ -1,13 +1,13 @@
-/** `swarm` as others call it. Its workers are the built bundle, so it runs as a command. */
+/** Runs `swarm` in a child process, because its worker threads need the built bundle. */
 import { expect, test, vi } from 'vitest';
-import { judge } from '../../src/engine/swarm/swarm.ts';
+import { firstViolatedProperty } from '../../src/engine/swarm/swarm.ts';
 import type { SwarmRun } from '../../src/engine/swarm/draw.ts';
 import { decodeLink } from '../../src/share/link.ts';
 import { command } from './command.ts';
 
 vi.setConfig({ testTimeout: 300_000 });
 
-test('sound protocols: nothing is found, exit code 0', async () => {
+test('finds no violation and exits with 0 when no bug is injected', async () => {
   const { code, stdout } = await command(['swarm', '--runs', '4', '--from', '7', '--json']);
   expect(JSON.parse(stdout)).toEqual({
     runs: 4,
@@ -19,7 +19,7 @@ test('sound protocols: nothing is found, exit code 0', async () => {
   expect(code).toBe(0);
 });
 
-test('a mistake is found with its promise, and its link breaks it again, exit code 1', async () => {
+test('detects an injected bug, prints the violated property and a link that reproduces it, and exits with 1', async () => {
   const { code, stdout } = await command(['swarm', '--bug', 'quorum-of-reachable', '--json']);
   const found = JSON.parse(stdout) as { firstFailure: { promise: string; link: string } };
   expect(found).toMatchObject({ safetyViolations: 1, livenessFailures: 0 });
@@ -27,13 +27,13 @@ test('a mistake is found with its promise, and its link breaks it again, exit co
   expect(promise).toBe('quorum-reads-are-fresh');
   const decoded = decodeLink(link);
   if (!decoded.ok) throw new Error(decoded.problem.kind);
-  expect(judge(decoded.value.run as SwarmRun, promise)).not.toBeNull();
+  expect(firstViolatedProperty(decoded.value.run as SwarmRun, promise)).not.toBeNull();
   expect(code).toBe(1);
 });
 
-test('the table says where a mistake is found, and that the same runs are right without it', async () => {
-  const asked = ['swarm', '--table', '--bug', 'hint-for-wrong-copy', '--runs', '3', '--json'];
-  const { code, stdout } = await command(asked);
+test('--table reports the seed that exposes a bug, and that the same runs pass without the bug', async () => {
+  const argv = ['swarm', '--table', '--bug', 'hint-for-wrong-copy', '--runs', '3', '--json'];
+  const { code, stdout } = await command(argv);
   expect(JSON.parse(stdout)).toEqual([
     {
       name: 'hint-for-wrong-copy',
@@ -45,11 +45,11 @@ test('the table says where a mistake is found, and that the same runs are right 
     },
   ]);
   expect(code).toBe(0);
-  const sound = await command([...asked.slice(0, 1), ...asked.slice(2, 6), '--sound', '--json']);
+  const sound = await command([...argv.slice(0, 1), ...argv.slice(2, 6), '--sound', '--json']);
   expect(JSON.parse(sound.stdout)).toMatchObject({ runs: 3, firstFailure: null });
 });
 
-test('an unknown name is told with those there are, exit code 2', async () => {
+test('rejects an unknown bug, or a bug of another protocol, with exit code 2', async () => {
   const { code, stderr } = await command(['swarm', '--bug', 'gremlin']);
   expect(stderr).toMatch(/^--bug is one of commit-old-term-by-counting, .*, not "gremlin"\.\n$/);
   expect(code).toBe(2);

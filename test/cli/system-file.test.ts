@@ -1,17 +1,17 @@
-/** A system printed as a file, edited, and run again. */
+/** Tests printing a system to a file, editing the file and running it. */
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test, vi } from 'vitest';
-import type { Report } from '../../src/cli/report.ts';
+import type { RunReport } from '../../src/cli/report.ts';
 import { BUILT_IN_SYSTEMS, loadText, systemOf } from '../../src/engine/internal.ts';
 import { assign } from '../../src/engine/scenario/assign.ts';
 import { TRAINS } from '../../src/engine/systems/trains/index.ts';
-import { readRunFile } from '../../src/files/run-file.ts';
-import { systemText } from '../../src/files/system-file.ts';
+import { readRunFile } from '../../src/scenario-io/run-file.ts';
+import { systemText } from '../../src/scenario-io/system-file.ts';
 import { decodeLink, encodeLink } from '../../src/share/link.ts';
-import { command, printed } from './command.ts';
+import { command, commandJson } from './command.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
@@ -91,7 +91,7 @@ test('markup, direction marks and the key __proto__ stay text', () => {
   expect(readSystemFile(text)).toMatchObject({ text: { en: { name } } });
 });
 
-test('comments, units and letter case give what the clean file gives', () => {
+test('a system file with comments, units and mixed case parses the same as the canonical file', () => {
   const typed = edited({ 'readings.north-ok.from': '20.5 s', 'readings.north-ok.measure': 'OK' });
   const read = readSystemFile(`// Mine\n${typed.replace('"claims"', '"Claims"')}`);
   expect(read).toMatchObject({
@@ -178,34 +178,40 @@ test.each<[string, string, Record<string, unknown>]>([
     'variants.cut.settings.clients',
     { 'variants.cut.settings': [{ path: 'clients', value: 1 }] },
   ],
-])('%s at %s is refused, with a line', (kind, path, changes) => {
+])('reports %s at %s with a line number', (kind, path, changes) => {
   expect(readSystemFile(edited(changes))).toMatchObject({
     problem: { kind, path, parameters: { line: expect.any(Number) } },
   });
 });
 
-test('a printed system measures what the built-in one does', async () => {
+test('a printed system yields the same measurements as the built-in one', async () => {
   const path = saved((await command(['systems', 'upi', '--print'])).stdout);
   const rows = async (what: string) =>
-    (await printed<object[]>('systems', what, '--runs', '1')).map((row) => ({ ...row, says: '' }));
+    (await commandJson<object[]>('systems', what, '--runs', '1')).map((row) => ({
+      ...row,
+      says: '',
+    }));
   expect(await rows(path)).toEqual(await rows('upi'));
 });
 
-test('a new reading is reported by simulate, and a false claim about it fails', async () => {
+test('simulate reports a reading added to the file, and systems fails a false claim about it', async () => {
   const claims = [{ id: 'none', reading: 'x', range: [0, 0] }];
   const path = saved(edited({ ...named({ measure: 'unanswered' }), claims, freePlay: undefined }));
-  const { readings, link } = await printed<Report>('simulate', path);
-  expect((await printed<Report>('simulate', link!)).readings).toEqual(readings);
+  const { readings, link } = await commandJson<RunReport>('simulate', path);
+  expect((await commandJson<RunReport>('simulate', link!)).readings).toEqual(readings);
   expect(readings['x']).toBeGreaterThan(0);
   const { code, stdout } = await command(['systems', path, '--runs', '1', '--json']);
   expect(JSON.parse(stdout)).toMatchObject([{ id: 'none', mean: readings['x'], holds: false }]);
   expect(code).toBe(1);
 });
 
-test.each(['systems', 'simulate'])('%s names the line of a mistake, exit code 2', async (name) => {
-  const text = edited(named({ ...OK, site: 'pune' }));
-  const line = text.split('\n').findIndex((one) => one.includes('pune')) + 1;
-  const { code, stderr } = await command([name, saved(text)]);
-  expect(stderr).toContain(`line ${line}: readings.x.site: there is no site called “pune”.`);
-  expect(code).toBe(2);
-});
+test.each(['systems', 'simulate'])(
+  '%s reports the line of an error in a system file and exits with 2',
+  async (name) => {
+    const text = edited(named({ ...OK, site: 'pune' }));
+    const line = text.split('\n').findIndex((one) => one.includes('pune')) + 1;
+    const { code, stderr } = await command([name, saved(text)]);
+    expect(stderr).toContain(`line ${line}: readings.x.site: there is no site called “pune”.`);
+    expect(code).toBe(2);
+  },
+);

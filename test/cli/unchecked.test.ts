@@ -1,15 +1,15 @@
-/** `simulate` and `check` say the same of keys that no checker judges. */
+/** Tests how `simulate` and `check` report keys to which no checker applies (CRDTs). */
 import { expect, test } from 'vitest';
 import { checkedJson, checkedText } from '../../src/cli/check-text.ts';
 import { reportText } from '../../src/cli/text.ts';
 import { domainOfRun } from '../../src/engine/index.ts';
-import { findingOf, judgeRecord } from '../../src/records/judge.ts';
-import { runText } from '../../src/records/run-histories.ts';
-import { CLI_WORDS } from '../../src/words/cli/index.ts';
-import { en as judge } from '../../src/words/judge/en.ts';
-import { en } from '../../src/words/records/en.ts';
+import { findingOf, judgeRecord } from '../../src/history-io/check.ts';
+import { runText } from '../../src/history-io/run-histories.ts';
+import { CLI_WORDS } from '../../src/i18n/cli/index.ts';
+import { en as judge } from '../../src/i18n/consistency/en.ts';
+import { en } from '../../src/i18n/history-io/en.ts';
 import { changes, isolation, pays, reported, triangle } from '../engine/small.ts';
-import { read } from '../records/reading.ts';
+import { read } from '../history-io/history-files.ts';
 
 const MIXED = triangle({
   initial: { stock: 900, till: 50 },
@@ -18,7 +18,7 @@ const MIXED = triangle({
 const APART = [isolation('block', 100, 'north'), pays(1000, 'north', 500), pays(2000, 'east', 500)];
 const TILL = changes(3000, 'west', { kind: 'pay', amount: 5 }, 'till');
 
-test('a run on CRDTs alone is not called linearizable', () => {
+test('a run that uses only CRDTs is reported as not checked, rather than linearizable', () => {
   const { report } = reported(MIXED, APART);
   const unchecked = { operations: 2, keys: ['main/stock'] };
   expect(report.consistency).toMatchObject({ linearizable: 'ok', unchecked });
@@ -29,19 +29,19 @@ test('a run on CRDTs alone is not called linearizable', () => {
   expect(text).not.toContain('linearizable');
 });
 
-test('the verdict of a mixed run says what it covers', () => {
+test('the verdict of a run with registers and CRDTs says that it covers only the registers', () => {
   const text = reportText(reported(MIXED, [...APART, TILL]).report, CLI_WORDS.en);
   expect(text).toMatch(/^consistency +linearizable on the registers only \(operations: 1\)$/m);
   expect(text).toMatch(/^not checked +2 operations/m);
 });
 
-test('a run on registers alone has nothing unchecked', () => {
+test('a run that uses only registers reports no unchecked operations', () => {
   const { report } = reported(MIXED, [TILL]);
   expect(report.consistency).not.toHaveProperty('unchecked');
   expect(reportText(report, CLI_WORDS.en)).not.toContain('not checked');
 });
 
-test('check says of the export that it was not checked, and does not count it as holding', () => {
+test('check reports exported CRDT operations as not checked, and does not count them as ok', () => {
   const { simulation } = reported(MIXED, [...APART, TILL]);
   const judged = read(runText(simulation, 'jsonl')).map((record) => judgeRecord(record));
   expect(judged.map(findingOf)).toEqual(['ok', 'unknown']);
@@ -55,7 +55,7 @@ test('check says of the export that it was not checked, and does not count it as
   });
 });
 
-test('an export of an earlier release stays undecided', () => {
+test('a CRDT history exported by an earlier release gets the verdict unknown', () => {
   const events = [
     [0, 'invoke', 'read', null, 'likes'],
     [0, 'ok', 'read', 3, 'likes'],
@@ -64,13 +64,13 @@ test('an export of an earlier release stays undecided', () => {
   expect(judgeRecord(record!)).toMatchObject({ why: 'merges', judgement: { verdict: 'unknown' } });
 });
 
-test('concurrent updates of a CRDT are no double booking, but can oversell', () => {
+test('concurrent CRDT updates count as overselling but not as double booking', () => {
   const { doubleBooking, overselling } = domainOfRun(reported(MIXED, [TILL, ...APART]).simulation);
   expect(doubleBooking).toMatchObject({ verdict: 'ok', checked: 1 });
   expect(overselling!.first).toMatchObject({ at: 1, blame: [0], found: 1000, expected: 900 });
 });
 
-test('orders that draw on an account elsewhere oversell nothing', () => {
+test('orders paid from an account in another service are not reported as overselling', () => {
   const { simulation } = reported('paytm', [], {}, 40_000);
   expect(simulation.history.some(({ service }) => service.startsWith('orders'))).toBe(true);
   expect(domainOfRun(simulation).overselling!.first).toBeNull();

@@ -23,7 +23,7 @@ beforeAll(() => {
 
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-/** What a command that must refuse says. */
+/** Returns the message of the UsageError that `result` rejects with. Throws if it resolves. */
 async function refusal(result: Promise<unknown>): Promise<string> {
   try {
     await result;
@@ -34,7 +34,7 @@ async function refusal(result: Promise<unknown>): Promise<string> {
   throw new Error('it was not refused');
 }
 
-describe('bad input is refused in one sentence that names it', () => {
+describe('bad input is rejected with a one-line message that names it', () => {
   test.each([
     [[], 'What to simulate?'],
     [['mumbai', '--colour', 'red'], '--colour'],
@@ -71,9 +71,11 @@ describe('bad input is refused in one sentence that names it', () => {
     [['FOLDER/host.json'], 'nariman-point'],
     [['FOLDER/extra.json'], 'colour'],
   ])('simulate %j', async (options, names) => {
-    const said = await refusal(simulate(options.map((option) => option.replace('FOLDER', folder))));
-    expect(said).toContain(names);
-    expect(said).not.toMatch(/undefined|\[object|\n/);
+    const message = await refusal(
+      simulate(options.map((option) => option.replace('FOLDER', folder))),
+    );
+    expect(message).toContain(names);
+    expect(message).not.toMatch(/undefined|\[object|\n/);
   });
 
   test.each([
@@ -81,9 +83,11 @@ describe('bad input is refused in one sentence that names it', () => {
     [['--lang=hi', 'pune'], 'नाम का न सिनेरियो है'],
     [['--lang', 'hi', '--colour'], 'ऑप्शन'],
     [['--lang', 'hi', 'FOLDER/extra.json'], 'colour'],
-  ])('simulate %j, in the language asked for', async (options, names) => {
-    const said = await refusal(simulate(options.map((option) => option.replace('FOLDER', folder))));
-    expect(said).toContain(names);
+  ])('simulate %j, in the language given by --lang', async (options, names) => {
+    const message = await refusal(
+      simulate(options.map((option) => option.replace('FOLDER', folder))),
+    );
+    expect(message).toContain(names);
   });
 
   test.each([
@@ -96,7 +100,7 @@ describe('bad input is refused in one sentence that names it', () => {
 });
 
 test.each([[['--help']], [['simulate', '-h']], [['bench', '--help']]])(
-  '%j: how to call it, exit code 0',
+  '%j prints usage and exits with 0',
   async (options) => {
     const { code, stdout, stderr } = await command(options);
     expect([code, stderr]).toEqual([0, '']);
@@ -110,7 +114,7 @@ test.each([
   [['dance'], 'dance'],
   [['simulate', 'pune'], 'pune'],
 ])(
-  '%j: one line on stderr, nothing on stdout, exit code 2',
+  '%j prints one line on stderr, nothing on stdout, and exits with 2',
   async (options, names) => {
     const { code, stdout, stderr } = await command(options);
     expect(stderr).toContain(names);

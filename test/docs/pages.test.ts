@@ -1,17 +1,17 @@
-/** The manual: its links, the files it names, its examples and its headline figures. */
+/** Checks the manual's links, source paths, JSON examples and headline figures. */
 import { existsSync, readdirSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { simulateRun } from '../../src/cli/report.ts';
 import { ENGINE_REVISION } from '../../src/engine/index.ts';
-import { readRunFile } from '../../src/files/run-file.ts';
+import { readRunFile } from '../../src/scenario-io/run-file.ts';
 import { root } from '../cli/command.ts';
 import { PAGES, blocksOf, codeSpansOf, pageAt, proseOf } from './pages.ts';
 import type { Page } from './pages.ts';
 
 const readme = pageAt('README.md');
 
-/** As GitHub makes them from headings. */
+/** Returns the anchors that GitHub generates from a page's headings. */
 const anchorsOf = ({ text }: Page): string[] =>
   Array.from(proseOf(text).matchAll(/^#+ (.+)$/gm), ([, heading]) =>
     heading!
@@ -20,7 +20,7 @@ const anchorsOf = ({ text }: Page): string[] =>
       .replaceAll(' ', '-'),
   );
 
-/** Links into the repository, each resolved from its root. */
+/** Returns a page's relative links, with targets resolved from the repository root. */
 function linksOf({ path, text }: Page) {
   return Array.from(proseOf(text).matchAll(/\]\((?!https?:)([^)]+)\)/g), ([, written]) => {
     const [file = '', anchor] = written!.split('#');
@@ -44,7 +44,7 @@ const SOURCES = ['src', 'test'].flatMap((folder) =>
   ),
 );
 
-/** Source files and folders in code spans that no path ends with. Capitals mark a placeholder. */
+/** Returns paths in code spans that match no source file or folder. Paths with capitals are placeholders. */
 function missingSources({ text }: Page): string[] {
   return codeSpansOf(text)
     .filter((code) => /^[a-z][a-z\d./-]*(\/|\.(tsx?|mjs|css))$/.test(code))
@@ -52,17 +52,17 @@ function missingSources({ text }: Page): string[] {
     .filter((code) => !SOURCES.some((path) => path.endsWith(`/${code.replace(/\/$/, '')}`)));
 }
 
-describe.each(PAGES)('$path', (page) => {
-  test('its links lead somewhere, and the sources it names exist', () => {
+describe.each(PAGES)('manual page $path', (page) => {
+  test('has no dead links and names only source files that exist', () => {
     expect([...deadLinks(page), ...missingSources(page)]).toEqual([]);
   });
 
-  test('is short enough to read', () => {
+  test('stays under the line limit', () => {
     expect(page.text.split('\n').length).toBeLessThan(page === readme ? 200 : 220);
   });
 });
 
-test('a dead link, a dead anchor and a missing source are noticed', () => {
+test('detects a dead link, a dead anchor and a missing source file', () => {
   const text = '[a](#layers) [b](#there) [c](no.md) [d](../README.md#no) `kernel/no.ts` `ui/`';
   const page = { path: 'src/README.md', text };
   expect(deadLinks(page)).toEqual(['#there', 'no.md', '../README.md#no']);
@@ -77,9 +77,9 @@ test('every page can be reached from the README', () => {
   expect(PAGES.map(({ path }) => path).filter((path) => !reached.has(path))).toEqual([]);
 });
 
-describe("the engine's JSON examples, each laid over the complete one, are scenarios that run", () => {
+describe('JSON examples in the engine’s manual, merged into the complete example, parse and run', () => {
   const [complete] = blocksOf(pageAt('src/engine/scenario/README.md').text, 'json');
-  // The examples of a lesson and of a reading are no scenarios; test/lesson runs the first.
+  // Lesson and reading examples are not scenarios. test/lesson runs the lesson example.
   const examples = PAGES.filter(({ path }) =>
     /^src\/engine\/(?!lesson\/|reading\/)/.test(path),
   ).flatMap(({ path, text }) =>
@@ -96,17 +96,20 @@ describe("the engine's JSON examples, each laid over the complete one, are scena
   });
 });
 
-test.each(['cp', 'ap', 'tunable'] as const)("the README's figures for %s are measured", (mode) => {
-  const row = readme.text.split('\n').find((line) => line.startsWith(`| \`${mode}\``));
-  const run = { scenario: 'mumbai-island-cut', mode, seed: 1, settings: [], interventions: [] };
-  const { report } = simulateRun({ ...run, engineRevision: ENGINE_REVISION }, null);
-  const { availability, consistency, latencyMs, operations } = report;
-  expect(row?.split(/ *\| */).slice(3, -1)).toEqual([
-    `${(100 * availability.overall!).toFixed(1)} %`,
-    String(consistency.violations),
-    String(consistency.staleReads),
-    String(consistency.lostWrites),
-    `${latencyMs.write.p50!.toFixed(1)} ms`,
-  ]);
-  expect(readme.text).toContain(`${operations.invoked.toLocaleString('en')} operations`);
-});
+test.each(['cp', 'ap', 'tunable'] as const)(
+  'the README’s figures for %s match a simulated run',
+  (mode) => {
+    const row = readme.text.split('\n').find((line) => line.startsWith(`| \`${mode}\``));
+    const run = { scenario: 'mumbai-island-cut', mode, seed: 1, settings: [], interventions: [] };
+    const { report } = simulateRun({ ...run, engineRevision: ENGINE_REVISION }, null);
+    const { availability, consistency, latencyMs, operations } = report;
+    expect(row?.split(/ *\| */).slice(3, -1)).toEqual([
+      `${(100 * availability.overall!).toFixed(1)} %`,
+      String(consistency.violations),
+      String(consistency.staleReads),
+      String(consistency.lostWrites),
+      `${latencyMs.write.p50!.toFixed(1)} ms`,
+    ]);
+    expect(readme.text).toContain(`${operations.invoked.toLocaleString('en')} operations`);
+  },
+);

@@ -1,10 +1,10 @@
-/** Finds the Markdown pages of the repository and takes them apart. */
+/** Helpers that load and parse the repository's Markdown pages. */
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from '../cli/command.ts';
 
 export interface Page {
-  /** From the repository's root, with forward slashes. */
+  /** Relative to the repository root, with forward slashes. */
   readonly path: string;
   readonly text: string;
 }
@@ -22,7 +22,7 @@ export const pageAt = (path: string): Page => PAGES.find((page) => page.path ===
 
 const FENCE = /^ *```(\w*)\n([^]*?)^ *```$/gm;
 
-/** The contents of the fenced blocks in one of these languages. */
+/** Returns the contents of the fenced code blocks in any of the given languages. */
 export const blocksOf = (text: string, ...languages: string[]): string[] =>
   [...text.matchAll(FENCE)].filter((block) => languages.includes(block[1]!)).map((b) => b[2]!);
 
@@ -31,15 +31,15 @@ export const proseOf = (text: string): string => text.replaceAll(FENCE, '');
 export const codeSpansOf = (text: string): string[] =>
   Array.from(proseOf(text).matchAll(/`([^`]+)`/g), ([, code]) => code!.replaceAll(/\s+/g, ' '));
 
-export interface Shown {
+export interface DocumentedCommand {
   readonly page: string;
   readonly command: string;
-  /** 0, unless a comment says `exits with N`. */
+  /** Expected exit code: 0, unless a shell comment says `exits with N`. */
   readonly code: number;
 }
 
-/** Each command of a page's shell blocks, in order; `a && b` is two. */
-export function commandsOf({ path, text }: Page): Shown[] {
+/** Returns the commands in a page's shell blocks, in order. `a && b` counts as two. */
+export function commandsOf({ path, text }: Page): DocumentedCommand[] {
   return blocksOf(text, 'sh', 'bash', 'shell', 'console')
     .flatMap((block) => block.replaceAll(/\s*\\\n\s*/g, ' ').split('\n'))
     .flatMap((line) => {

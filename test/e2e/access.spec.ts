@@ -1,13 +1,13 @@
-/** axe on every beat, panel and dialog in every language and theme; focus, keys and sizes of targets. */
+/** Accessibility tests: axe on every opening step, panel and dialog; focus, keyboard and target sizes. */
 import type { Page } from '@playwright/test';
-import { atRest, fragmentOf, openRun, runOf } from './run-by-link.ts';
-import { findings, withAxe } from './steps/axe.ts';
+import { waitForFreePlay, fragmentOf, openRun, runOf } from './run-by-link.ts';
+import { axeViolations, injectAxe } from './steps/axe.ts';
 import { consistency } from './steps/dashboard.ts';
-import { BEATS, hurryTo } from './steps/hurry.ts';
+import { BEATS, fastForwardTo } from './steps/fast-forward.ts';
 import { openMenu, rowOf } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 
-/** `prove` looks at every language on both kinds of screen. */
+/** With PROVE=1, every language is tested on both desktop and touch screens. */
 const LANGUAGES = process.env['PROVE']
   ? ([
       ['English', '@touch'],
@@ -17,24 +17,28 @@ const LANGUAGES = process.env['PROVE']
   : ([['English', '@desktop']] as const);
 
 for (const [language, tag] of LANGUAGES) {
-  test(`no beat of the opening has a barrier: ${language}`, { tag }, async ({ page }) => {
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    await page.goto('./');
-    await page.getByRole('button', { name: language, exact: true }).click();
-    await expect(page.getByRole('button', { name: language, exact: true })).toHaveAttribute(
-      'aria-pressed',
-      'true',
-    );
-    // A focused control would keep Enter to itself.
-    await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
-    await withAxe(page);
-    const found: string[] = [];
-    for (const beat of BEATS) {
-      await hurryTo(page, beat);
-      for (const finding of await findings(page)) found.push(`${beat}: ${finding}`);
-    }
-    expect(found).toEqual([]);
-  });
+  test(
+    `axe finds no violation in any step of the opening: ${language}`,
+    { tag },
+    async ({ page }) => {
+      await page.emulateMedia({ reducedMotion: 'reduce' });
+      await page.goto('./');
+      await page.getByRole('button', { name: language, exact: true }).click();
+      await expect(page.getByRole('button', { name: language, exact: true })).toHaveAttribute(
+        'aria-pressed',
+        'true',
+      );
+      // Blur first: a focused control would consume the Enter key.
+      await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
+      await injectAxe(page);
+      const found: string[] = [];
+      for (const beat of BEATS) {
+        await fastForwardTo(page, beat);
+        for (const finding of await axeViolations(page)) found.push(`${beat}: ${finding}`);
+      }
+      expect(found).toEqual([]);
+    },
+  );
 }
 
 const PANELS: readonly (readonly [name: string, open: (page: Page) => Promise<void>])[] = [
@@ -76,25 +80,26 @@ const PANELS: readonly (readonly [name: string, open: (page: Page) => Promise<vo
   ['the operations of a balance', (page) => page.locator('.row-balance button').first().click()],
 ];
 
-test('free play and every panel are without a barrier, trap focus and give it back @touch', async ({
+test('free play and every panel pass axe, and panels trap and restore focus @touch', async ({
   page,
   isMobile,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openRun(page, runOf('ap'), 6_000_000);
-  await withAxe(page);
-  const found = (await findings(page)).map((finding) => `free play: ${finding}`);
+  await injectAxe(page);
+  const found = (await axeViolations(page)).map((finding) => `free play: ${finding}`);
   for (const [name, open] of PANELS) {
-    // A device without keys is not offered any.
+    // The keyboard shortcuts panel is not offered on mobile.
     if (isMobile && name === 'keys') continue;
     await test.step(name, async () => {
       await open(page);
       const dialog = page.getByRole('dialog');
       await expect(dialog).toBeVisible();
-      // axe takes what is scrolled under the header for a covered target; what that is depends on the fonts.
+      // Scroll to the top: axe reports targets under the sticky header as covered, and which ones depends on the
+      // fonts.
       await dialog.evaluate((element) => element.scrollTo(0, 0));
-      for (const finding of await findings(page)) found.push(`${name}: ${finding}`);
-      // As many presses as there are things to focus, and some: the header, but nothing behind the panel.
+      for (const finding of await axeViolations(page)) found.push(`${name}: ${finding}`);
+      // Tab repeatedly. Focus may reach the site header, but nothing behind the panel.
       for (let press = 0; press < 12; press++) {
         await page.keyboard.press('Tab');
         const inside = await dialog.evaluate(
@@ -113,7 +118,9 @@ test('free play and every panel are without a barrier, trap focus and give it ba
   expect(found).toEqual([]);
 });
 
-test('focus that goes back up a long panel is never under its header', async ({ page }) => {
+test('Shift+Tab in a long panel never leaves the focused control under the panel’s header', async ({
+  page,
+}) => {
   await openRun(page, runOf('tunable'), 1_000_000);
   await openMenu({ page });
   await rowOf({ page }, 'Quorum settings').click();
@@ -137,25 +144,25 @@ for (const [language, tag] of [
   ['Hinglish', '@prove'],
   ['हिन्दी', '@desktop'],
 ] as const) {
-  test(`free play and its panels are without a barrier: ${language}`, { tag }, async ({ page }) => {
+  test(`free play and its panels pass axe: ${language}`, { tag }, async ({ page }) => {
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await openRun(page, runOf('ap'), 6_000_000);
     await openMenu({ page });
     await page.getByRole('button', { name: language }).click();
     await expect(page.locator('html')).not.toHaveAttribute('lang', 'en');
-    await withAxe(page);
-    const found = await findings(page);
+    await injectAxe(page);
+    const found = await axeViolations(page);
     await page.keyboard.press('Escape');
     await expect(page.getByRole('dialog')).toHaveCount(0);
-    found.push(...(await findings(page)));
+    found.push(...(await axeViolations(page)));
     await page.keyboard.press('?');
     await expect(page.getByRole('dialog')).toBeVisible();
-    found.push(...(await findings(page)));
+    found.push(...(await axeViolations(page)));
     expect(found).toEqual([]);
   });
 }
 
-/** Controls of the page that a finger `least` px wide, set down in their middle, would miss. */
+/** Returns the controls whose hit area is less than `least` px across, measured from their centre. */
 const smallTargets = (page: Page, controls: string, least: number): Promise<string[]> =>
   page.evaluate(
     ([selector, size]) => {
@@ -178,7 +185,7 @@ const smallTargets = (page: Page, controls: string, least: number): Promise<stri
     [controls, least] as const,
   );
 
-test('targets measure at least 24 px @touch', async ({ page }) => {
+test('touch targets measure at least 24 px @touch', async ({ page }) => {
   await openRun(page, runOf('ap'), 6_000_000);
   const all = 'button, select, summary, label';
   expect(await smallTargets(page, all, 24)).toEqual([]);
@@ -187,9 +194,11 @@ test('targets measure at least 24 px @touch', async ({ page }) => {
   expect(await smallTargets(page, all, 24)).toEqual([]);
 });
 
-test('by Tab alone: every stop shows its focus, and the order is the page’s', async ({ page }) => {
+test('every Tab stop shows a focus indicator, and the Tab order follows the layout', async ({
+  page,
+}) => {
   await page.goto(`./#${fragmentOf(runOf('ap'), 6_000_000)}`);
-  await atRest(page);
+  await waitForFreePlay(page);
   await page.locator('.lent-play').waitFor();
   const stops: string[] = [];
   for (let press = 0; press < 60; press++) {
@@ -210,6 +219,6 @@ test('by Tab alone: every stop shows its focus, and the order is the page’s', 
     if (stop === null) break;
     if (stops.at(-1) !== stop) stops.push(stop);
   }
-  // First what says whence the run came.
+  // The first stop, `elsewhere`, is the shared-link banner.
   expect(stops).toEqual(['elsewhere', 'map', 'side', 'bar']);
 });

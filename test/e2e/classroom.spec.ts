@@ -1,4 +1,4 @@
-/** A teacher serves the page from a laptop, and the class opens it on whatever devices it has. */
+/** Tests classroom use: a teacher serves the page from a laptop to the students' devices. */
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { fileURLToPath } from 'node:url';
@@ -12,7 +12,7 @@ import { expect, test } from './steps/test.ts';
 
 const DIST = fileURLToPath(new URL('../../dist', import.meta.url));
 
-/** Serves as `cap-local --host 0.0.0.0` does. */
+/** Serves the built page like `cap-local --host 0.0.0.0`, and passes its local and network URLs to `visit`. */
 async function inClassroom(visit: (own: string, network: string) => Promise<void>): Promise<void> {
   const bound = () => server.address() as AddressInfo;
   const network = (): string[] => networkAddresses(bound(), CLASSROOM).map(({ url }) => url);
@@ -39,7 +39,10 @@ const showCode = (page: Page) => page.getByRole('button', { name: 'QR code' }).c
 const codeOf = (page: Page) => page.getByRole('dialog', { name: 'QR code of this link' });
 
 if (HAS_SECOND_LOOPBACK) {
-  test('a QR code shown at 127.0.0.1 opens the run on another device', ({ page, browser }) =>
+  test('a link shared from 127.0.0.1 uses the network address, so its QR code works on another device', ({
+    page,
+    browser,
+  }) =>
     inClassroom(async (own, network) => {
       await page.goto(`${own}#${fragmentOf(runOf('ap'), 3_600_000)}`);
       await share(page);
@@ -59,7 +62,7 @@ if (HAS_SECOND_LOOPBACK) {
       await phone.close();
     }));
 
-  test('the QR codes of a handout lead to the network address @prove', ({ page }) =>
+  test('the QR codes on a handout use the network address @prove', ({ page }) =>
     inClassroom(async (own, network) => {
       await page.addInitScript(() => {
         window.print = () => {
@@ -77,7 +80,9 @@ if (HAS_SECOND_LOOPBACK) {
     }));
 }
 
-test('a link and a QR code that only this computer can open say so', async ({ page }) => {
+test('the share panel warns when a link or QR code works only on this computer', async ({
+  page,
+}) => {
   await openRun(page, runOf('ap'), 3_600_000);
   await share(page);
   await expect(page.getByRole('note')).toContainText('opens only on this computer');
@@ -86,13 +91,13 @@ test('a link and a QR code that only this computer can open say so', async ({ pa
   await expect(codeOf(page)).not.toContainText('Point a phone');
 });
 
-const LACKS = {
+const MISSING_FEATURES = {
   'ES2023, as Chrome 109': () => Reflect.deleteProperty(Array.prototype, 'toSorted'),
   ':has(), as Firefox 115': () =>
     Reflect.set(CSS, 'supports', (feature: string) => !feature.includes(':has(')),
 };
-for (const [what, remove] of Object.entries(LACKS)) {
-  test(`a browser without ${what}, is told that it is too old`, async ({ page }) => {
+for (const [what, remove] of Object.entries(MISSING_FEATURES)) {
+  test(`shows the outdated-browser notice in a browser without ${what}`, async ({ page }) => {
     await page.addInitScript(remove);
     await page.goto('/');
     const notice = page.getByRole('alert').filter({ hasText: 'Chrome 111' });
@@ -104,7 +109,7 @@ for (const [what, remove] of Object.entries(LACKS)) {
   });
 }
 
-test('a supported browser is told nothing', async ({ page }) => {
+test('shows no outdated-browser notice in a supported browser', async ({ page }) => {
   await page.goto('/');
   await expect(page.getByText('This browser is too old')).toHaveCount(0);
 });

@@ -1,5 +1,5 @@
 /** Decisions and the grid with the real batch worker, a real slider, and a phone's width. */
-import { findings, withAxe } from './steps/axe.ts';
+import { axeViolations, injectAxe } from './steps/axe.ts';
 import { expect, test } from './steps/test.ts';
 
 test.use({ viewport: { width: 360, height: 640 }, contextOptions: { reducedMotion: 'reduce' } });
@@ -12,8 +12,8 @@ test('a decision is moved by key and by pointer, and a reload keeps it', async (
   const slider = page.getByRole('slider', { name: 'Time: Switch orders to AP' });
   const row = page.getByRole('listitem').filter({ has: slider });
   await expect(row).toContainText(/refused (\d+) of \1 requests/);
-  await withAxe(page);
-  expect(await findings(page)).toEqual([]);
+  await injectAxe(page);
+  expect(await axeViolations(page)).toEqual([]);
 
   await slider.press('ArrowRight');
   await slider.press('ArrowRight');
@@ -40,8 +40,8 @@ test('the grid fits a phone, and a cell opens its run', async ({ page }) => {
   const cell = page.getByRole('button', { name: /^4G, AP, storm\. Payment/ });
   await expect(cell).toBeInViewport({ ratio: 1, timeout: 60_000 });
   await page.getByRole('button', { name: 'Stop' }).click();
-  await withAxe(page);
-  expect(await findings(page)).toEqual([]);
+  await injectAxe(page);
+  expect(await axeViolations(page)).toEqual([]);
 
   const [violations] = /Violations: \d+/.exec((await cell.textContent())!)!;
   await cell.click();

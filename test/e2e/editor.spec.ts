@@ -1,22 +1,19 @@
-/**
- * One's own system: built by hand, run, saved, opened again, shared and run from the command line, with
- * one hash everywhere; what does not fit is told at its field, and nothing of it runs.
- */
+/** Tests the scenario editor: building, saving and sharing a scenario, and per-field validation. */
 import type { Locator, Page } from '@playwright/test';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Micros, Run, Scenario } from '../../src/engine/index.ts';
 import { parseScenario } from '../../src/engine/scenario/schema.ts';
 import { decodeLink } from '../../src/share/link.ts';
-import { runOfDraft } from '../../src/store/draft/draft.ts';
-import { en } from '../../src/words/editor/en.ts';
-import { en as words } from '../../src/words/en.ts';
-import { LANGUAGES } from '../../src/words/load.ts';
-import { printed } from '../cli/command.ts';
-import { atRest, expectHash, shared } from './run-by-link.ts';
-import { findings, withAxe } from './steps/axe.ts';
+import { runOfDraft } from '../../src/store/editor/draft.ts';
+import { en } from '../../src/i18n/editor/en.ts';
+import { en as words } from '../../src/i18n/en.ts';
+import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
+import { commandJson } from '../cli/command.ts';
+import { waitForFreePlay, expectHash, readShareLink } from './run-by-link.ts';
+import { axeViolations, injectAxe } from './steps/axe.ts';
 import { finger, mouse } from './steps/strokes.ts';
 import { EDITOR_WORDS, begin, openEditor, press, saved, unfold } from './steps/editor.ts';
-import { speak } from './steps/languages.ts';
+import { presetLanguage } from './steps/languages.ts';
 import { expect, test } from './steps/test.ts';
 
 const button = (within: Locator, name: string): Locator =>
@@ -24,16 +21,16 @@ const button = (within: Locator, name: string): Locator =>
 const item = (section: Locator, name: string): Locator =>
   section.getByRole('group', { name, exact: true });
 
-async function sent(run: Run, until: Micros): Promise<{ prefix: number; trace: string }> {
+async function hashesInNode(run: Run, until: Micros): Promise<{ prefix: number; trace: string }> {
   const simulation = createSimulation(run);
   simulation.runUntil(until);
   return { prefix: simulation.prefixHash(), trace: simulation.traceHash() };
 }
 
-/** Nobody knows a cable from Worli to Vashi; the one from BKC has a name. */
+/** Generated id of the Worli–Vashi link. The BKC–Vashi link has a predefined name. */
 const NEW = 'cable-1';
 
-/** Three places in a ring, one machine and copy in each, three phones, a cut and its repair. */
+/** Builds a ring of three sites, each with a host, a replica and a client, plus a cut and its repair. */
 async function build(page: Page, editor: Locator): Promise<void> {
   await begin(page, editor, 'small');
   const places = await unfold(page, editor, 'sites');
@@ -79,7 +76,7 @@ async function build(page: Page, editor: Locator): Promise<void> {
   await press(page, heals.getByText(NEW, { exact: true }));
 }
 
-/** Runs what the editor holds, and stands still once its timeline is over. */
+/** Runs the editor's scenario and pauses after the end of its timeline. */
 async function runIt(page: Page, editor: Locator): Promise<void> {
   await press(page, button(editor, en.run));
   await expect(editor).toHaveCount(0);
@@ -87,10 +84,10 @@ async function runIt(page: Page, editor: Locator): Promise<void> {
 }
 
 async function stopAfterItsFaults(page: Page): Promise<void> {
-  await atRest(page);
+  await waitForFreePlay(page);
   await expect(page.locator('main.stage')).not.toHaveAttribute('data-blank');
   await expect(async () => {
-    expect((await shared(page)).link.playhead).toBeGreaterThan(4_000_000);
+    expect((await readShareLink(page)).link.playhead).toBeGreaterThan(4_000_000);
   }).toPass({ timeout: 90_000 });
   await press(page, page.getByRole('button', { name: words.bar.pause, exact: true }));
 }
@@ -101,7 +98,7 @@ const scenarioOf = (text: string): Scenario => {
   return parsed.value;
 };
 
-test('built by hand, run, saved, opened, shared, and run by the command line: one hash @touch @prove', async ({
+test('a scenario built in the editor has the same hash in the page, from its file or link, and on the CLI @touch @prove', async ({
   page,
 }) => {
   await page.setViewportSize(
@@ -110,7 +107,7 @@ test('built by hand, run, saved, opened, shared, and run by the command line: on
       : { width: 1280, height: 720 },
   );
   await page.goto('./?embed');
-  await atRest(page);
+  await waitForFreePlay(page);
   const editor = await openEditor(page);
   await build(page, editor);
   await expect(editor.getByText(en.runs)).toBeVisible();
@@ -134,41 +131,41 @@ test('built by hand, run, saved, opened, shared, and run by the command line: on
   expect(link.ok && link.value.run).toEqual(run);
 
   await runIt(page, editor);
-  const here = await shared(page);
+  const here = await readShareLink(page);
   expect(here.link.run).toEqual(run);
-  const node = await sent(run, here.link.playhead);
+  const node = await hashesInNode(run, here.link.playhead);
   expect(here.link.prefixHash).toBe(node.prefix);
   await expectHash(page, node.trace);
 
   const until = ['--until', `${here.link.playhead}us`];
   for (const source of [file.path, url, `#${here.fragment}`]) {
-    const report = await printed<{ traceHash: string }>('simulate', source, ...until);
+    const report = await commandJson<{ traceHash: string }>('simulate', source, ...until);
     expect(report.traceHash, source.slice(0, 40)).toBe(node.trace);
   }
 
   await page.reload();
-  await atRest(page);
+  await waitForFreePlay(page);
   await expectHash(page, node.trace);
 
   const again = await openEditor(page);
   await again.getByLabel(en.open).setInputFiles(file.path);
   await runIt(page, again);
-  const opened = await shared(page);
+  const opened = await readShareLink(page);
   expect(opened.link.run).toEqual(run);
-  expect(opened.link.prefixHash).toBe((await sent(run, opened.link.playhead)).prefix);
+  expect(opened.link.prefixHash).toBe((await hashesInNode(run, opened.link.playhead)).prefix);
 
   await page.goto('about:blank');
   await page.goto(`./${new URL(url).hash}`);
-  await atRest(page);
-  const byLink = await shared(page);
-  expect(byLink.link.prefixHash).toBe((await sent(run, byLink.link.playhead)).prefix);
+  await waitForFreePlay(page);
+  const byLink = await readShareLink(page);
+  expect(byLink.link.prefixHash).toBe((await hashesInNode(run, byLink.link.playhead)).prefix);
 });
 
-test('what does not fit is told at its field, keeps it from running, and is undone @touch @prove', async ({
+test('an invalid value is reported at its field, disables Run, and can be undone @touch @prove', async ({
   page,
 }) => {
   await page.goto('./?embed');
-  await atRest(page);
+  await waitForFreePlay(page);
   const editor = await openEditor(page);
   const cables = await unfold(page, editor, 'fibres');
   await press(page, cables.locator('summary', { hasText: words.fibres.harbour }));
@@ -179,14 +176,14 @@ test('what does not fit is told at its field, keeps it from running, and is undo
   await expect(least).toHaveAccessibleDescription(/Minimum, in ms.*at least 0\.001\sms/);
   await expect(button(editor, en.run)).toBeDisabled();
   await expect(editor.getByText(en.runsNot({ n: 1 }))).toBeVisible();
-  // From the list of what is wrong to the field.
+  // Clicking an entry in the error list focuses its field.
   await press(page, editor.getByRole('list', { name: en.wrong }).getByRole('button'));
   await expect(least).toBeFocused();
   await press(page, button(editor, en.undo));
   await expect(least).toHaveValue('23');
   await expect(button(editor, en.run)).toBeEnabled();
 
-  // A name that is taken is not given.
+  // A duplicate name is rejected.
   const name = cable.getByLabel(en.name, { exact: true });
   await name.fill('airoli');
   await name.press('Enter');
@@ -196,14 +193,14 @@ test('what does not fit is told at its field, keeps it from running, and is undo
   await name.press('Enter');
   await expect(button(editor, en.run)).toBeEnabled();
 
-  // A file that does not fit changes nothing here.
+  // An invalid file leaves the draft unchanged.
   const absurd = { name: 'absurd.json', mimeType: 'application/json' };
   await editor
     .getByLabel(en.open)
     .setInputFiles({ ...absurd, buffer: Buffer.from('{"version":1,"name":"<b>"}') });
   await expect(editor.getByText(/^This file was not opened\./)).toBeVisible();
 
-  // Closed and opened again, it is as it was left.
+  // The draft survives closing and reopening the editor.
   await press(page, button(editor, words.buttons.close));
   const again = await openEditor(page);
   await expect(again.getByText('sea-cable', { exact: true })).toBeVisible();
@@ -211,11 +208,11 @@ test('what does not fit is told at its field, keeps it from running, and is undo
   expect(scenarioOf(file.text).cuts[0]!.fibres).toContain('sea-cable');
 });
 
-test('by keyboard alone: a place moved on the map, a machine removed, the system run @prove', async ({
+test('moving a site, removing a host and running the scenario work by keyboard alone @prove', async ({
   page,
 }) => {
   await page.goto('./?embed');
-  await atRest(page);
+  await waitForFreePlay(page);
   const editor = await openEditor(page);
   const handle = editor.getByRole('button', { name: en.map.place({ place: 'Vashi' }) });
   await handle.focus();
@@ -224,7 +221,7 @@ test('by keyboard alone: a place moved on the map, a machine removed, the system
   await expect(editor.getByText(/^Vashi: 73\.\d+° east, 19\.0\d+° north\.$/)).toBeVisible();
   await page.keyboard.press('Enter');
   await expect(editor.getByLabel(en.fields.lon)).toBeFocused();
-  // Whoever adds something is led to it.
+  // A newly added item receives focus.
   await button(editor, en.add.site).focus();
   await page.keyboard.press('Enter');
   const added = editor.locator('details.edit-item > summary', { hasText: 'place-1' });
@@ -244,7 +241,7 @@ test('by keyboard alone: a place moved on the map, a machine removed, the system
   await page.keyboard.press('Enter');
   await button(editor, en.remove({ what: en.things.hosts({ name: 'Vashi' }) })).focus();
   await page.keyboard.press('Enter');
-  // The button went with its machine: the focus is where that stood.
+  // The Remove button disappears with its host, so focus moves to the section's heading.
   await expect(machines).toBeFocused();
   const file = await saved(page, button(editor, en.save));
   const scenario = scenarioOf(file.text);
@@ -254,15 +251,17 @@ test('by keyboard alone: a place moved on the map, a machine removed, the system
   await button(editor, en.run).focus();
   await page.keyboard.press('Enter');
   await expect(editor).toHaveCount(0);
-  await atRest(page);
+  await waitForFreePlay(page);
   await expect(async () => {
-    expect((await shared(page)).link.run.scenario).toEqual(scenario);
+    expect((await readShareLink(page)).link.run.scenario).toEqual(scenario);
   }).toPass();
 });
 
-test('a name being typed survives Escape, and the draft a reload @prove', async ({ page }) => {
+test('a half-typed name survives Escape, and the draft survives a reload @prove', async ({
+  page,
+}) => {
   await page.goto('./?embed');
-  await atRest(page);
+  await waitForFreePlay(page);
   const editor = await openEditor(page);
   const cuts = await unfold(page, editor, 'cuts');
   await press(page, button(cuts, en.add.cut));
@@ -271,21 +270,21 @@ test('a name being typed survives Escape, and the draft a reload @prove', async 
   await page.keyboard.press('Escape');
   await expect(editor).toHaveCount(0);
   await page.reload();
-  await atRest(page);
+  await waitForFreePlay(page);
   const again = await openEditor(page);
   await unfold(page, again, 'cuts');
   await expect(again.getByText('the-tip', { exact: true })).toBeVisible();
-  // What runs is one undo away, and then there is nothing to keep.
+  // One undo restores the running scenario, after which no draft is stored.
   await press(page, button(again, en.undo));
   await expect(again.getByText('the-tip', { exact: true })).toHaveCount(0);
   await page.reload();
-  await atRest(page);
+  await waitForFreePlay(page);
   await expect(button(await openEditor(page), en.undo)).toBeDisabled();
 });
 
-test('a place is dragged by the hand @touch', async ({ page }) => {
+test('a site can be dragged on the editor’s map @touch', async ({ page }) => {
   await page.goto('./?embed');
-  await atRest(page);
+  await waitForFreePlay(page);
   const editor = await openEditor(page);
   const handle = editor.getByRole('button', { name: en.map.place({ place: 'Worli' }) });
   await handle.scrollIntoViewIfNeeded();
@@ -300,40 +299,42 @@ test('a place is dragged by the hand @touch', async ({ page }) => {
   const places = await unfold(page, editor, 'sites');
   const lon = item(places, en.things.sites({ name: 'Worli' })).getByLabel(en.fields.lon);
   await expect(async () => {
-    // A tap right after a drag is none to the browser: it may still become a fling.
+    // Retry: the browser may swallow a tap right after a drag as part of a fling.
     if (!(await lon.isVisible()))
       await press(page, places.locator('summary', { hasText: 'Worli' }));
     await expect(lon).toBeVisible({ timeout: 2000 });
   }).toPass();
   await expect(lon).not.toHaveValue('72.8169');
-  // One drag is one edit.
+  // A whole drag is a single undo step.
   await press(page, button(editor, en.undo));
   await expect(lon).toHaveValue('72.8169');
 });
 
-for (const { id: language } of LANGUAGES.filter(({ id }) => process.env['PROVE'] || id === 'hi')) {
-  test(`${language}: nothing for axe to find, light or dark, sound or not @touch @prove`, async ({
+for (const { id: language } of LANGUAGE_CHOICES.filter(
+  ({ id }) => process.env['PROVE'] || id === 'hi',
+)) {
+  test(`${language}: the editor passes axe in light and dark, with a valid and an invalid draft @touch @prove`, async ({
     page,
   }) => {
-    await speak(page, language, true);
+    await presetLanguage(page, language, true);
     await page.goto('./?embed');
-    await atRest(page);
-    await withAxe(page);
-    const says = EDITOR_WORDS[language];
+    await waitForFreePlay(page);
+    await injectAxe(page);
+    const text = EDITOR_WORDS[language];
     const editor = await openEditor(page, language);
-    await editor.getByLabel(says.begin.label).selectOption('mumbai-island-cut');
-    await press(page, button(editor, says.begin.open));
-    // Each section with its first item.
+    await editor.getByLabel(text.begin.label).selectOption('mumbai-island-cut');
+    await press(page, button(editor, text.begin.open));
+    // Expand every section and its first item.
     for (const section of await editor.locator('details.edit-section').all()) {
       if (!(await section.evaluate((part: HTMLDetailsElement) => part.open)))
         await press(page, section.locator('> summary'));
       const first = section.locator('details.edit-item > summary').first();
       if ((await first.count()) > 0) await press(page, first);
     }
-    expect(await findings(page)).toEqual([]);
-    await editor.getByLabel(says.fields.detectionDelay).fill('');
-    await expect(button(editor, says.run)).toBeDisabled();
-    expect(await findings(page)).toEqual([]);
+    expect(await axeViolations(page)).toEqual([]);
+    await editor.getByLabel(text.fields.detectionDelay).fill('');
+    await expect(button(editor, text.run)).toBeDisabled();
+    expect(await axeViolations(page)).toEqual([]);
     const width = await editor.evaluate((dialog) => dialog.scrollWidth - dialog.clientWidth);
     expect(width).toBe(0);
   });

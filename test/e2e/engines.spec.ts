@@ -1,4 +1,4 @@
-/** One run, one hash: in Node and in the worker of every browser, to the last bit. */
+/** Checks that a run has the same trace hash in Node and in a worker of every browser. */
 import { rmSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { build, preview } from 'vite';
@@ -33,7 +33,7 @@ test.afterAll(async () => {
   rmSync(outDir, { recursive: true, force: true });
 });
 
-// The others are only asked of `npm run prove`, which installs them.
+// Firefox and WebKit are tested only by `npm run prove`, which installs them.
 const PROVE = Boolean(process.env['PROVE']);
 for (const name of PROVE ? Object.keys(BROWSERS) : ['Chromium']) {
   test(`${RUNS.length} runs have the same hashes in ${name} as in Node`, async () => {
@@ -47,14 +47,14 @@ for (const name of PROVE ? Object.keys(BROWSERS) : ['Chromium']) {
     }
   });
 
-  // Its policy, its workers and what they are fetched with differ from browser to browser.
+  // Also test the real page: browsers differ in how they apply its CSP and load its workers.
   if (PROVE)
-    test(`the page itself shows Node's hash in ${name}`, async ({ baseURL }) => {
+    test(`the page shows the same trace hash in ${name} as Node computes`, async ({ baseURL }) => {
       const run = runOf('ap');
       const browser = await BROWSERS[name]!(`${baseURL}#${fragmentOf(run, 6_000_000)}`);
       try {
         const hash = replayed(run, 6_000_000).traceHash();
-        // The first frame's buttons give way to the page's own, and each panel is fetched.
+        // Retry: the static first frame's buttons are replaced at startup, and panels are lazy-loaded.
         await expect(async () => {
           if ((await browser.textOf('dialog')) === '') await browser.press('More');
           await browser.press('About this run');

@@ -1,6 +1,6 @@
 /**
- * The page for large letters and small screens: at each size no text lies over text or is cut off, and
- * nothing that is pressed is cut off or too small. States and panels are the page's own lists.
+ * Checks the layout on small screens and with large fonts: no text overlaps or is clipped, and no control is
+ * clipped or too small. The lists of steps and panels are imported from the app.
  */
 import type { Page } from '@playwright/test';
 import { MUMBAI_CUTS } from '../../src/engine/scenario/library/mumbai.ts';
@@ -9,12 +9,12 @@ import type { Run } from '../../src/engine/index.ts';
 import { pays, paytm } from '../../src/engine/systems/paytm/scenario.ts';
 import { PANELS } from '../../src/store/state/panels.ts';
 import type { Panel } from '../../src/store/state/panels.ts';
-import type { Link } from '../../src/share/link.ts';
-import { atRest, fragmentOf, hands, openRun, runOf } from './run-by-link.ts';
+import type { LinkContent } from '../../src/share/link.ts';
+import { waitForFreePlay, fragmentOf, partitionTimeline, openRun, runOf } from './run-by-link.ts';
 import { dashboard } from './steps/dashboard.ts';
-import { BEATS, hurryTo } from './steps/hurry.ts';
-import { speak } from './steps/languages.ts';
-import { misfits } from './steps/misfits.ts';
+import { BEATS, fastForwardTo } from './steps/fast-forward.ts';
+import { presetLanguage } from './steps/languages.ts';
+import { layoutDefects } from './steps/layout-defects.ts';
 import { openPanel } from './steps/open-panel.ts';
 import { expect, test } from './steps/test.ts';
 import { stayWindowed } from './steps/windowed.ts';
@@ -23,7 +23,7 @@ interface Size {
   readonly name: string;
   readonly width: number;
   readonly height: number;
-  /** Letters of the browser's settings, in px; 16 where nobody changed them. */
+  /** The browser's default font size in px. Defaults to 16. */
   readonly letters?: number;
 }
 
@@ -31,7 +31,7 @@ const SIZES: readonly Size[] = [
   { name: '320 px', width: 320, height: 640 },
   { name: 'cheap phone', width: 360, height: 640 },
   { name: 'phone', width: 390, height: 844 },
-  // Also a projector at 200 %.
+  // Also matches a projector at 200% zoom.
   { name: 'phone on its side', width: 640, height: 360 },
   { name: '150 %', width: 853, height: 480 },
   { name: '130 %', width: 985, height: 554 },
@@ -40,7 +40,7 @@ const SIZES: readonly Size[] = [
   { name: 'letters of 24 px', width: 1280, height: 720, letters: 24 },
   { name: 'letters of 32 px', width: 1280, height: 720, letters: 32 },
 ];
-/** Every day the least of them, where most goes wrong. */
+/** Without PROVE=1, test only the smallest size, where most problems appear. */
 const TRIED = process.env['PROVE'] ? SIZES : SIZES.slice(0, 1);
 
 async function setSize(page: Page, { width, height, letters = 16 }: Size): Promise<void> {
@@ -48,7 +48,7 @@ async function setSize(page: Page, { width, height, letters = 16 }: Size): Promi
   await browser.send('Page.setFontSizes', { fontSizes: { standard: letters } });
   await browser.detach();
   await page.setViewportSize({ width, height });
-  // What the page measures of itself follows a frame later.
+  // Wait a few frames for layout that depends on the page's own measurements.
   await page.evaluate(async () => {
     for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
   });
@@ -58,19 +58,19 @@ async function atEverySize(page: Page, state: string): Promise<string[]> {
   const found: string[] = [];
   for (const size of TRIED) {
     await setSize(page, size);
-    for (const misfit of await misfits(page)) found.push(`${size.name}, ${state}: ${misfit}`);
+    for (const misfit of await layoutDefects(page)) found.push(`${size.name}, ${state}: ${misfit}`);
   }
   return found;
 }
 
-/** The island city and Navi Mumbai are cut off. */
+/** Cuts off both the island city and Navi Mumbai, leaving three partitions. */
 const THREE_SIDES: Run['interventions'] = [
-  ...hands().slice(0, 4),
+  ...partitionTimeline().slice(0, 4),
   { kind: 'cut', at: 3_000_001, fibres: MUMBAI_CUTS[2]!.fibres },
 ];
 
-/** Free play: a run at a moment of it. */
-const STATES: readonly (readonly [name: string, Run, at: number, Partial<Link>?])[] = [
+/** Free-play states to check, each a run and a playhead. */
+const STATES: readonly (readonly [name: string, Run, at: number, Partial<LinkContent>?])[] = [
   ['whole again', runOf('ap'), 6_000_000],
   ['cut, and refused', runOf('cp'), 3_900_000],
   ['cut, and answered', runOf('ap'), 3_900_000],
@@ -79,10 +79,10 @@ const STATES: readonly (readonly [name: string, Run, at: number, Partial<Link>?]
   ['side by side', runOf('cp'), 3_900_000, { compare: [runOf('ap')] }],
 ];
 
-/** All that can be broken, by name: panels have the most to say of it. */
+/** A run with many kinds of fault, so that panels show their longest content. */
 const BROKEN: Run = runOf('ap', {
   interventions: [
-    ...hands(),
+    ...partitionTimeline(),
     { kind: 'block', at: 1_400_001, pairs: [['worli', 'bkc']] },
     { kind: 'unblock', at: 1_700_001, pairs: [['worli', 'bkc']] },
     { kind: 'crash', at: 2_200_001, host: 'andheri' },
@@ -93,7 +93,7 @@ const BROKEN: Run = runOf('ap', {
   ].toSorted((a, b) => a.at - b.at) as Run['interventions'],
 });
 
-/** A list with more on it than phones and signs have room for. */
+/** A run whose list value is too long for the phones and the value labels on the map. */
 const LISTED: Run = runOf('ap', {
   scenario: 'merging',
   interventions: ['diyas', 'marigolds, 2 kg', 'sweets'].map((item, i) => ({
@@ -115,7 +115,7 @@ const paying = (at: number, client: string, key: string): Run['interventions'][n
   },
 });
 
-/** The longest that a phone says of a payment between banks, with a circuit breaker beside it. */
+/** A pending inter-bank payment with a circuit breaker: the longest status text a phone shows. */
 const PENDING: Run = runOf('cp', {
   scenario: 'upi',
   settings: [{ path: 'strategy', value: 'breaker' }],
@@ -125,7 +125,7 @@ const PENDING: Run = runOf('cp', {
   ],
 });
 
-/** The north is still cut off, and Kabir has paid in each way. */
+/** The north is still partitioned, and Kabir has paid by every payment method. */
 const BILLED: Run = runOf('ap', {
   scenario: 'paytm',
   interventions: [
@@ -134,7 +134,7 @@ const BILLED: Run = runOf('ap', {
   ],
 });
 
-/** A page with one fault of each kind, and beside it the same done well. */
+/** HTML with one layout defect of each kind, plus correct elements that must not be reported. */
 const FAULTY = `
   <style>
     body { margin: 0; font: 16px/1.5 sans-serif }
@@ -162,10 +162,12 @@ const FAULTY = `
   <div style="left: 200px; top: 10px; border: 1px solid">all of it</div>
   <div style="left: 200px; top: 50px"><button style="width: 90px; height: 30px">well done</button></div>`;
 
-test('each kind of misfit is seen, and nothing else @prove', async ({ page }) => {
+test('the layout checker reports each kind of defect, with no false positives @prove', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 330, height: 330 });
   await page.setContent(FAULTY);
-  expect(await misfits(page)).toEqual([
+  expect(await layoutDefects(page)).toEqual([
     'text cut off: "too long for its box" by div.',
     'text over its border: "longer than its frame" in div.',
     'text covered: "half of this is hidden" by div.',
@@ -180,7 +182,7 @@ test('each kind of misfit is seen, and nothing else @prove', async ({ page }) =>
   ]);
 });
 
-test('letters are as large as the browser is set to @prove', async ({ page }) => {
+test('text scales with the browser’s font size setting @prove', async ({ page }) => {
   await openRun(page, runOf('ap'), 3_900_000);
   const read = page.locator('.caption');
   const letters = () => read.evaluate((each) => parseFloat(getComputedStyle(each).fontSize));
@@ -191,26 +193,26 @@ test('letters are as large as the browser is set to @prove', async ({ page }) =>
   expect(await letters()).toBeCloseTo(before * 1.25, 1);
 });
 
-test.describe('at every size', () => {
+test.describe('layout at every screen and font size', () => {
   test.use({ contextOptions: { reducedMotion: 'reduce' } });
   test.setTimeout(900_000);
 
   for (const language of ['en', 'hi-Latn', 'hi'] as const) {
     const tag = language === 'en' ? [] : '@prove';
 
-    test(`all of the opening fits: ${language} @prove`, async ({ page }) => {
-      await speak(page, language, false);
+    test(`every step of the opening fits: ${language} @prove`, async ({ page }) => {
+      await presetLanguage(page, language, false);
       await page.goto('./');
       const found: string[] = [];
       for (const beat of BEATS) {
-        await hurryTo(page, beat);
+        await fastForwardTo(page, beat);
         found.push(...(await atEverySize(page, beat)));
       }
       expect(found).toEqual([]);
     });
 
-    test(`a system and what there is to try with it fit: ${language} @prove`, async ({ page }) => {
-      await speak(page, language, false);
+    test(`each system and its panel fit: ${language} @prove`, async ({ page }) => {
+      await presetLanguage(page, language, false);
       const found: string[] = [];
       for (const { scenario } of SYSTEMS) {
         await page.goto('about:blank');
@@ -234,10 +236,10 @@ test.describe('at every size', () => {
       expect(found).toEqual([]);
     });
 
-    test(`a Pending payment fits, in a room and side by side: ${language} @prove`, async ({
+    test(`a pending payment fits, also in presenter view and side by side: ${language} @prove`, async ({
       page,
     }) => {
-      await speak(page, language, false);
+      await presetLanguage(page, language, false);
       await stayWindowed(page);
       await openRun(page, PENDING, 20_000_000);
       await expect(page.locator('.row-result .mark-pending')).toBeVisible();
@@ -256,9 +258,9 @@ test.describe('at every size', () => {
     });
 
     test(`a wallet, cards, NEFT and their conflicts fit: ${language} @prove`, async ({ page }) => {
-      await speak(page, language, false);
+      await presetLanguage(page, language, false);
       await page.goto(`./#${fragmentOf(BILLED, 41_000_000)}`);
-      await atRest(page);
+      await waitForFreePlay(page);
       await page.locator('.lent-play + button').click();
       const found: string[] = [];
       for (const [index, client] of ['kabir', 'kabir-card', 'kabir-neft'].entries()) {
@@ -273,13 +275,13 @@ test.describe('at every size', () => {
     });
 
     test(`free play, side by side and every panel fit: ${language}`, { tag }, async ({ page }) => {
-      await speak(page, language, false);
+      await presetLanguage(page, language, false);
       const found: string[] = [];
       for (const [state, run, at, more] of STATES) {
         await page.goto('about:blank');
         await page.goto(`./#${fragmentOf(run, at, more)}`);
-        await atRest(page);
-        // The banner comes late.
+        await waitForFreePlay(page);
+        // The shared-link banner is lazy-loaded.
         await expect(page.locator('.lent-sent')).toBeVisible();
         if (more?.compare) await expect(page.locator('.lane')).toHaveCount(2);
         else await expect(dashboard({ page, language })).toBeVisible();

@@ -1,13 +1,13 @@
-/** Feed, inspector and model card on the built app: by mouse, touch and keyboard, without barriers. */
+/** Tests the feed, inspector and model card in the built app by mouse, touch, keyboard and axe. */
 import type { Locator, Page } from '@playwright/test';
-import { en as inside } from '../../src/words/inside/en/index.ts';
-import { en as words } from '../../src/words/en.ts';
+import { en as inside } from '../../src/i18n/inspector/en/index.ts';
+import { en as words } from '../../src/i18n/en.ts';
 import { rows as about } from '../../src/ui/panels/about/rows.ts';
 import { rows as feed } from '../../src/ui/panels/feed/rows.ts';
 import { rows as inspector } from '../../src/ui/panels/inspector/rows.ts';
 import { rows as model } from '../../src/ui/panels/model/rows.ts';
-import { openRun, runOf, shared } from './run-by-link.ts';
-import { findings, withAxe } from './steps/axe.ts';
+import { openRun, runOf, readShareLink } from './run-by-link.ts';
+import { axeViolations, injectAxe } from './steps/axe.ts';
 import { openMenu, rowOf } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 
@@ -34,11 +34,11 @@ async function pause(page: Page): Promise<void> {
   if ((await tool.count()) > 0) await tool.click();
 }
 
-test('the feed tells the run; a line leads to its moment and back, and the run stays the same @touch', async ({
+test('clicking a feed entry seeks to its time, Back returns, and the run is unchanged @touch', async ({
   page,
 }) => {
   await openRun(page, runOf('ap'), SETTLED);
-  const before = await shared(page);
+  const before = await readShareLink(page);
   await pause(page);
   await openFromMore(page, 'feed');
   await expect(lines(page).filter({ hasText: '₹700 was paid from ₹500.' })).toHaveCount(1);
@@ -52,16 +52,16 @@ test('the feed tells the run; a line leads to its moment and back, and the run s
     .click();
   await expect(lines(page).filter({ hasText: 'All replicas have converged.' })).toHaveCount(1);
   await dialog(page).getByRole('button', { name: words.buttons.close }).click();
-  const after = await shared(page);
+  const after = await readShareLink(page);
   expect(after.link.run.interventions).toEqual(before.link.run.interventions);
 });
 
-test('the feed is filtered by kind and place, and grows while a hand cuts the map beside it @prove', async ({
+test('the feed filters by kind and site, and updates while the user cuts links on the map @prove', async ({
   page,
 }) => {
   await openRun(page, runOf('cp', { interventions: [] }), 1_000_000);
   await openFromMore(page, 'feed');
-  // A link's moment stands until somebody presses Play.
+  // A run opened from a link stays paused until Play is pressed.
   await page.locator('footer.bar').getByRole('button', { name: words.bar.play }).click();
   await page.keyboard.press('1');
   await expect(lines(page).filter({ hasText: /^[\d.]+\s*s.*Cut: the Mahim causeway/ })).toHaveCount(
@@ -72,7 +72,7 @@ test('the feed is filtered by kind and place, and grows while a hand cuts the ma
   await expect(lines(page).filter({ hasText: 'Cut: ' })).toHaveCount(0);
   await dialog(page).getByRole('combobox').selectOption('worli');
   for (const text of await lines(page).allInnerTexts()) expect(text).toContain('Worli');
-  // Map and bar are not behind a veil.
+  // The panel is not modal: the map and the bar remain usable.
   await page.locator('footer.bar').getByRole('button', { name: words.bar.repairAll }).click();
   await dialog(page).getByRole('button', { name: inside.feed.kinds.votes, exact: true }).click();
   await dialog(page).getByRole('combobox').selectOption('');
@@ -80,7 +80,7 @@ test('the feed is filtered by kind and place, and grows while a hand cuts the ma
   await page.keyboard.press('Escape');
 });
 
-test('a sign is looked into by tap and by key; open, signs choose the copy @touch @prove', async ({
+test('a value label on the map opens the inspector by tap or key, and switches its replica once open @touch @prove', async ({
   page,
   isMobile,
 }) => {
@@ -109,7 +109,7 @@ test('a sign is looked into by tap and by key; open, signs choose the copy @touc
   await expect(sign('worli')).toBeFocused();
 });
 
-test('the model card follows the rule, opens from About, and leads back there', async ({
+test('the model card describes the current mode, opens from About, and Back returns to About', async ({
   page,
 }) => {
   await openRun(page, runOf('tunable'), SETTLED);
@@ -132,29 +132,31 @@ const PANELS: readonly (readonly [Kind, 'cp' | 'ap'])[] = [
 ];
 
 for (const [kind, mode] of PANELS) {
-  test(`${kind} under ${mode} has no barrier, in light and dark @touch @prove`, async ({
+  test(`the ${kind} panel under ${mode} passes axe in light and dark @touch @prove`, async ({
     page,
   }) => {
     await openRun(page, runOf(mode), CUT);
     await pause(page);
     await openFromMore(page, kind);
-    await withAxe(page);
-    expect(await findings(page)).toEqual([]);
+    await injectAxe(page);
+    expect(await axeViolations(page)).toEqual([]);
   });
 }
 
 for (const language of ['Hinglish', 'हिन्दी'] as const) {
   const what = 'have no barrier, and nothing cut off at 360 x 640';
-  test(`the panels about what happened ${what}: ${language} @prove`, async ({ page }) => {
+  test(`the feed, inspector, measures, consistency and model panels ${what}: ${language} @prove`, async ({
+    page,
+  }) => {
     await page.setViewportSize({ width: 360, height: 640 });
     await openRun(page, runOf('ap'), CUT);
     await pause(page);
     await openMenu({ page });
     await page.getByRole('button', { name: language }).click();
     await expect(page.locator('html')).not.toHaveAttribute('lang', 'en');
-    await withAxe(page);
+    await injectAxe(page);
     const looksWhole = async (): Promise<void> => {
-      expect(await findings(page)).toEqual([]);
+      expect(await axeViolations(page)).toEqual([]);
       const overflow = await dialog(page).evaluate(
         (panel) =>
           document.documentElement.scrollWidth > innerWidth ||

@@ -1,29 +1,34 @@
-/** Every script that the page asks for by itself, up to the opening's first payment, counts against one budget. */
+/** Checks the total gzipped size of the scripts loaded up to the opening's first payment. */
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
-import { GOALS } from '../../src/cli/bench/rows.ts';
-import { en } from '../../src/words/en.ts';
+import { BENCH_GOALS } from '../../src/cli/bench/rows.ts';
+import { en } from '../../src/i18n/en.ts';
 import { expect, test } from './steps/test.ts';
 
 const bytesOf = (path: string): number =>
   gzipSync(readFileSync(new URL(`../../dist${path}`, import.meta.url)), { level: 9 }).length;
 
-test('the first load is within its budget, worker included', async ({ page, context }) => {
+test('the first load, including the worker, is within its size budget', async ({
+  page,
+  context,
+}) => {
   const scripts = new Set<string>();
   context.on('request', (request) => {
     const { pathname } = new URL(request.url());
     if (pathname.endsWith('.js')) scripts.add(pathname);
   });
   await page.goto('/');
-  // Only a worker that runs can have answered.
+  // A payment ticket proves that the worker has loaded and run.
   await expect(page.locator('.ticket').first()).toBeAttached();
   const sizes = [...scripts].map((path) => [path, bytesOf(path)] as const);
   const total = sizes.reduce((sum, [, bytes]) => sum + bytes, 0);
   expect([...scripts]).toContainEqual(expect.stringContaining('engine.worker'));
-  expect(total, sizes.join('\n')).toBeLessThanOrEqual(GOALS.P9.budget * 1000);
+  expect(total, sizes.join('\n')).toBeLessThanOrEqual(BENCH_GOALS.P9.budget * 1000);
 });
 
-test('a network that fails right after it is named as the cause @prove', async ({ page }) => {
+test('shows a notice when the network fails right after the first load @prove', async ({
+  page,
+}) => {
   await page.route(/assets\/(?!index-|engine\.worker-)/, (route) => route.abort());
   await page.goto('/');
   await expect(page.locator('.ticket').first()).toBeAttached();

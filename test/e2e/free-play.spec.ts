@@ -1,13 +1,13 @@
-/** Free play on the built app: its parts, what hands do to them, and what every number opens. */
+/** Tests free play in the built app: its layout, user interventions, and the operations behind each figure. */
 import { MUMBAI_CUTS, MUMBAI_FIBRES } from '../../src/engine/scenario/library/mumbai.ts';
-import { en as live } from '../../src/words/dashboard/en.ts';
-import { en as words } from '../../src/words/en.ts';
-import { factor, list } from '../../src/words/format.ts';
-import { fibreName, placeName, shortPlaceName } from '../../src/words/names.ts';
-import { replayed, shared } from './run-by-link.ts';
+import { en as live } from '../../src/i18n/dashboard/en.ts';
+import { en as words } from '../../src/i18n/en.ts';
+import { factor, list } from '../../src/i18n/format.ts';
+import { fibreName, placeName, shortPlaceName } from '../../src/i18n/names.ts';
+import { replayed, readShareLink } from './run-by-link.ts';
 import { rows } from '../../src/ui/panels/about/rows.ts';
-import { en as panels } from '../../src/words/panels/en.ts';
-import { en as proof } from '../../src/words/proof/en.ts';
+import { en as panels } from '../../src/i18n/panels/en.ts';
+import { en as proof } from '../../src/i18n/proof/en.ts';
 import { consistency, finding, row, ROWS } from './steps/dashboard.ts';
 import * as on from './steps/page.ts';
 import type { Visit } from './steps/page.ts';
@@ -33,11 +33,11 @@ const press = ({ page }: Visit, key: string): Promise<void> => page.keyboard.pre
 
 const escaped = (text: string): string => text.replace(/[?.*+|()[\]{}^$\\]/g, String.raw`\$&`);
 
-/** A focused control would keep Space to itself. */
+/** Blurs the focused control, which would otherwise consume the Space key. */
 const leaveFocus = ({ page }: Visit): Promise<void> =>
   page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
 
-/** A button of the page whose name begins so and then has the other parts. */
+/** Locates a button whose name starts with the first part and contains the others in order. */
 const named = ({ page }: Visit, ...parts: readonly string[]) =>
   page.getByRole('button', { name: new RegExp(`^${parts.map(escaped).join('.*')}`) });
 
@@ -46,14 +46,14 @@ async function close(visit: Visit): Promise<void> {
   await expect(on.panel(visit)).toHaveCount(0);
 }
 
-/** No slow motion: `times` model seconds a second. */
+/** Sets a fixed speed of `times` simulated seconds per second, which turns off slow motion. */
 async function atSpeed(visit: Visit, times: number): Promise<void> {
   await named(visit, words.speed.label).click();
   await visit.page.getByRole('radio', { name: factor(times), exact: true }).check();
   await close(visit);
 }
 
-/** The open drawer lists these operations, each told by parts of its row, and no other. */
+/** Asserts that the open panel lists exactly these operations (substrings per row), then closes it. */
 async function expectRows(visit: Visit, rows: readonly (readonly string[])[]): Promise<void> {
   await expect(on.operationRows(visit)).toHaveCount(rows.length);
   for (const [i, parts] of rows.entries()) {
@@ -64,16 +64,16 @@ async function expectRows(visit: Visit, rows: readonly (readonly string[])[]): P
   await close(visit);
 }
 
-/** What "About this run" says; the hash belongs to the moment on screen. */
+/** Reads the seed, the trace hash at the playhead and the interventions from "About this run". */
 async function about(visit: Visit) {
   await on.openMenu(visit);
   await on.button(visit, rows.about.label.en.title).click();
   const dialog = on.panel(visit);
-  const told = await dialog.locator('dd').allInnerTexts();
+  const values = await dialog.locator('dd').allInnerTexts();
   const acts = await dialog.locator('.acts li').allInnerTexts();
   const hash = await dialog.locator('dd .code').innerText();
   await close(visit);
-  return { seed: told[0], hash, acts };
+  return { seed: values[0], hash, acts };
 }
 
 const UNDONE = words.notices.undone({
@@ -90,7 +90,7 @@ const ASHA_50 = [asha, pays({ amount: 50 }), words.outcome.paid];
 const RAVI_300 = [ravi, pays({ amount: 300 }), words.outcome.paid];
 const RAVI_CHECKS = [ravi, words.operations.check, words.outcome.checked];
 
-/** Asha pays 50; the island city is cut off; Asha asks for 400 and Ravi for 300, and he looks. */
+/** Asha pays 50, the island city is cut off, Asha tries to pay 400, and Ravi pays 300 and checks his balance. */
 async function crisis(visit: Visit): Promise<void> {
   const { page } = visit;
   await atSpeed(visit, 1);
@@ -99,12 +99,12 @@ async function crisis(visit: Visit): Promise<void> {
   await on.payButton(visit, 'asha', 50).click();
   await expect(on.ticket(visit, 'asha')).toContainText(words.outcome.left({ left: 550 }));
   await amount.selectOption('400');
-  // The keys are the page's again, not the field's.
+  // Blur the field so that keyboard shortcuts work again.
   await amount.blur();
   await press(visit, '1');
   await expectCut(visit, ISLAND);
   await press(visit, 'q');
-  // Refused at once, or never answered: it depends on whether the south has noticed by now.
+  // The payment fails at once if the south has detected the partition; otherwise it stays pending.
   await expect(on.ticket(visit, 'asha')).toContainText(
     new RegExp(`^(${words.outcome.failed}|${words.outcome.pending})`),
   );
@@ -114,7 +114,7 @@ async function crisis(visit: Visit): Promise<void> {
   await expect(on.ticket(visit, 'ravi')).toContainText(words.outcome.checked);
 }
 
-test('after Skip there are map, caption, mode, dashboard, phones and bar, and no more @touch', async ({
+test('after Skip, the page shows only the map, caption, mode selector, dashboard, phones and bar @touch', async ({
   page,
 }) => {
   const visit = await freePlay(page);
@@ -126,7 +126,7 @@ test('after Skip there are map, caption, mode, dashboard, phones and bar, and no
   await expect(consistency(visit)).toHaveText(live.consistency.noAnswers);
   for (const name of ROWS) await expect(row(visit, name)).toBeVisible();
   await expect(on.caption(visit)).toHaveText(`${words.free.joined} ${words.free.act}`);
-  await expect(on.rule(visit, 'cp')).toBeChecked();
+  await expect(on.modeRadio(visit, 'cp')).toBeChecked();
   await expect(page.locator('footer.bar')).toBeVisible();
   await expect(page.locator('main.stage > *:visible')).toHaveCount(3);
   await expect(page.locator('main.stage > .side > *:visible')).toHaveCount(4);
@@ -134,11 +134,13 @@ test('after Skip there are map, caption, mode, dashboard, phones and bar, and no
   await expect(page.locator('.toast')).toHaveCount(0);
 });
 
-test('cut and pay by keys: every number opens exactly its operations', async ({ page }) => {
+test('after a cut and payments by keyboard, each figure opens exactly the operations it counts', async ({
+  page,
+}) => {
   const visit = await freePlay(page);
   await crisis(visit);
   const [south, north] = [words.groups.south, words.groups.north];
-  await test.step('the cut is said aloud', async () => {
+  await test.step('the cut is announced to screen readers', async () => {
     const groups = MUMBAI_CUTS[0]!.groups
       .toSorted((a, b) => a.hosts.length - b.hosts.length)
       .map(({ hosts }) => ({
@@ -149,13 +151,13 @@ test('cut and pay by keys: every number opens exactly its operations', async ({ 
     const aloud = words.live.cutOff({ cut: words.cuts['island-city'], groups });
     await expect(page.getByRole('status').filter({ hasText: aloud })).toHaveCount(1);
   });
-  await test.step('counts per side, since the cut', async () => {
+  await test.step('the availability of each side counts the operations since the cut', async () => {
     await named(visit, '0/1', south).click();
     await expectRows(visit, [[asha, pays({ amount: 400 })]]);
     await named(visit, '2/2', north).click();
     await expectRows(visit, [RAVI_300, RAVI_CHECKS]);
   });
-  await test.step('the verdict and the balances', async () => {
+  await test.step('the verdict and the balances open their operations', async () => {
     await expect(consistency(visit)).toHaveText(live.consistency.linearizable);
     await expect(finding(visit)).toHaveText(live.consistency.explained({ answers: 3 }));
     await consistency(visit).click();
@@ -167,31 +169,33 @@ test('cut and pay by keys: every number opens exactly its operations', async ({ 
   });
 });
 
-test('the other rule replays the same hands, and See why names the cut', async ({ page }) => {
+test('switching mode replays the same interventions, and See why names the cut as the cause', async ({
+  page,
+}) => {
   const visit = await freePlay(page);
   await crisis(visit);
   await on.button(visit, words.bar.pause).click();
   const before = await about(visit);
   await press(visit, 'm');
-  await expect(on.rule(visit, 'ap')).toBeChecked();
+  await expect(on.modeRadio(visit, 'ap')).toBeChecked();
   await expect(on.ticket(visit, 'asha')).toContainText(words.outcome.left({ left: 150 }));
   await expect(on.balance(visit, 'ravi', 250)).toBeVisible();
   await expect(finding(visit)).toContainText(words.verdict.paidFrom({ paid: 700, had: 550 }));
   await named(visit, '1/1', words.groups.south).click();
   await expectRows(visit, [[asha, pays({ amount: 400 }), words.outcome.paid]]);
-  await test.step('the evidence', async () => {
+  await test.step('See why shows the evidence for the violation', async () => {
     await on.button(visit, words.verdict.seeWhy).click();
     const why = on.panel(visit);
     await expect(why).toContainText(words.verdict.paidFrom({ paid: 700, had: 550 }));
     const missed = { who: asha, amount: 400, reader: ravi, place: 'Andheri' };
     const fibres = ISLAND.map((id) => fibreName(words, id));
-    // How long the payment came after the cut decides: a copy died, or was never sent.
+    // Depending on the payment's timing, its replication message was lost at the cut or never sent.
     const causes = [
       ...fibres.map((fibre) => proof.cause.died({ ...missed, fibre })),
       proof.cause.unsent({ ...missed, fibres, holder: 'Nariman Point' }),
     ];
     await expect(why).toContainText(new RegExp(causes.map(escaped).join('|')));
-    // Where both started from, and the two that did.
+    // The table lists the common starting payment and the two conflicting ones.
     await why.getByText(proof.asTable).click();
     await expectRows(visit, [ASHA_50, [asha, pays({ amount: 400 }), words.outcome.paid], RAVI_300]);
   });
@@ -201,12 +205,14 @@ test('the other rule replays the same hands, and See why names the cut', async (
   expect(after.hash).not.toBe(before.hash);
 });
 
-test('undo, redo, repair all and start again @prove', async ({ page }) => {
+test('Undo, Redo, Repair all and Start again update the run’s interventions @prove', async ({
+  page,
+}) => {
   const visit = await freePlay(page);
   const redo = on.button(visit, words.bar.redo);
   await press(visit, '1');
   await expectCut(visit, ISLAND);
-  await test.step('by buttons', async () => {
+  await test.step('undo and redo by button', async () => {
     await on.button(visit, words.bar.undo).click();
     await expectCut(visit, []);
     await expect(page.locator('.toast')).toContainText(UNDONE);
@@ -214,7 +220,7 @@ test('undo, redo, repair all and start again @prove', async ({ page }) => {
     await expectCut(visit, ISLAND);
     await expect(page.locator('.toast')).toHaveCount(0);
   });
-  await test.step('by keys', async () => {
+  await test.step('undo and redo by keyboard', async () => {
     await press(visit, 'u');
     await expectCut(visit, []);
     await expect(redo).toBeVisible();
@@ -222,20 +228,20 @@ test('undo, redo, repair all and start again @prove', async ({ page }) => {
     await expectCut(visit, ISLAND);
     await expect(redo).toHaveCount(0);
   });
-  await test.step('another act leaves nothing to redo', async () => {
+  await test.step('a new intervention clears the redo stack', async () => {
     await press(visit, 'u');
     await expect(redo).toBeVisible();
     await press(visit, '3');
     await expectCut(visit, MUMBAI_CUTS[2]!.fibres);
     await expect(redo).toHaveCount(0);
   });
-  await test.step('repair all', async () => {
+  await test.step('Repair all heals every cut link', async () => {
     await on.button(visit, words.bar.repairAll).click();
     await expectCut(visit, []);
     await expect(on.button(visit, words.bar.repairAll)).toBeDisabled();
     expect((await about(visit)).acts).toHaveLength(2);
   });
-  await test.step('start again', async () => {
+  await test.step('Start again clears the interventions and can be undone', async () => {
     await on.openMenu(visit);
     await on.button(visit, words.bar.again).click();
     await expect(on.button(visit, words.bar.repairAll)).toBeDisabled();
@@ -245,13 +251,13 @@ test('undo, redo, repair all and start again @prove', async ({ page }) => {
   });
 });
 
-test('a rule is what undo takes back when it was chosen last, and the link follows @prove', async ({
+test('mode changes update the URL and are undone in order with other actions @prove', async ({
   page,
 }) => {
   const visit = await freePlay(page);
   await press(visit, '1');
   await expectCut(visit, ISLAND);
-  // Nothing that is pressed moves, whatever the rule has to say.
+  // The Pay button must not move, whatever text the mode shows.
   const pay = on.payButton(visit, 'asha', 400);
   const at = await pay.boundingBox();
   await expect(async () => {
@@ -261,11 +267,11 @@ test('a rule is what undo takes back when it was chosen last, and the link follo
   }).toPass();
   expect(await pay.boundingBox()).toEqual(at);
   await press(visit, 'Space');
-  const chosen = (mode: 'cp' | 'ap' | 'tunable') => expect(on.rule(visit, mode)).toBeChecked();
+  const chosen = (mode: 'cp' | 'ap' | 'tunable') => expect(on.modeRadio(visit, mode)).toBeChecked();
   const hash = () => page.evaluate(() => location.hash);
   const links: string[] = [];
   for (const mode of ['cp', 'ap', 'tunable'] as const) {
-    if (mode !== 'cp') await on.ruleLabel(visit, mode).click();
+    if (mode !== 'cp') await on.modeRadioLabel(visit, mode).click();
     await chosen(mode);
     await expect.poll(hash).not.toBe(links.at(-1) ?? '');
     await expect(page.locator('.stage')).not.toHaveAttribute('data-rewinding');
@@ -290,7 +296,7 @@ test('a rule is what undo takes back when it was chosen last, and the link follo
   await chosen('ap');
 });
 
-test('Space, A and ? do what the keys panel says, until single keys are off @prove', async ({
+test('the Space, A and ? shortcuts work until single-key shortcuts are disabled @prove', async ({
   page,
 }) => {
   const visit = await freePlay(page);
@@ -299,32 +305,32 @@ test('Space, A and ? do what the keys panel says, until single keys are off @pro
   await expect(on.button(visit, words.bar.play)).toBeVisible();
   await press(visit, 'Space');
   await expect(on.button(visit, words.bar.pause)).toBeVisible();
-  await test.step('A', async () => {
+  await test.step('A resets the speed', async () => {
     await atSpeed(visit, 10);
     const chip = named(visit, words.speed.label);
     await expect(chip).toContainText('10x');
     await press(visit, 'a');
     await expect(chip).toContainText(/\b1x/);
   });
-  await test.step('?', async () => {
+  await test.step('? opens the shortcuts panel', async () => {
     await press(visit, '?');
     await expect(on.panel(visit)).toContainText(panels.keys.list.redo);
     await page.getByRole('checkbox', { name: panels.keys.on }).uncheck();
     await close(visit);
   });
-  await test.step('switched off', async () => {
+  await test.step('disabled shortcuts do nothing', async () => {
     await leaveFocus(visit);
     for (const key of ['1', 'q', 'm', 'Space', '?']) await press(visit, key);
     await on.checkButton(visit, 'ravi').click();
     await expect(on.ticket(visit, 'ravi')).toContainText(words.outcome.checked);
-    await expect(on.rule(visit, 'cp')).toBeChecked();
+    await expect(on.modeRadio(visit, 'cp')).toBeChecked();
     const { acts } = await about(visit);
     expect(acts).toHaveLength(1);
     expect(acts[0]).toContain(ravi);
   });
 });
 
-test('About: the seed, the hash a replay gives, the hands; and another seed @prove', async ({
+test('About shows the seed, trace hash and interventions, and can rerun with another seed @prove', async ({
   page,
 }) => {
   const visit = await freePlay(page);
@@ -334,7 +340,7 @@ test('About: the seed, the hash a replay gives, the hands; and another seed @pro
   await press(visit, 'w');
   await expect(on.ticket(visit, 'ravi')).toContainText(words.outcome.left({ left: 300 }));
   await on.button(visit, words.bar.pause).click();
-  const { link } = await shared(page);
+  const { link } = await readShareLink(page);
   const seven = await about(visit);
   expect(seven).toMatchObject({ seed: '7', hash: replayed(link.run, link.playhead).traceHash() });
   expect(seven.acts).toHaveLength(2);
@@ -351,12 +357,14 @@ test('About: the seed, the hash a replay gives, the hands; and another seed @pro
   expect(eight.acts).toEqual(seven.acts);
 });
 
-test('on the way there: hurried presses on Next neither cut nor pay @prove', async ({ page }) => {
+test('rapid clicks on Next in the opening do not trigger the cut button that replaces it @prove', async ({
+  page,
+}) => {
   const visit = await on.visit(page);
   const next = on.button(visit, words.buttons.next);
   const cut = on.button(visit, words.buttons.cutForMe);
   await expect(next).toBeVisible();
-  // Second and later presses in one place, as the browser counts those of a hurried hand.
+  // Clicks with `clickCount: 2`, as the browser reports rapid repeated clicks in one spot.
   const hurry = async () => {
     const box = (await next.or(cut).boundingBox())!;
     await page.mouse.move(box.x + box.width / 2, box.y + box.height / 2);

@@ -1,9 +1,8 @@
-/** The glossary by its address, and an entry opened from a term. */
-import { en as says } from '../../src/words/glossary/en.ts';
-import { findings, withAxe } from './steps/axe.ts';
+import { en as says } from '../../src/i18n/glossary/en.ts';
+import { axeViolations, injectAxe } from './steps/axe.ts';
 import { expect, test } from './steps/test.ts';
 
-test('an entry opens over the reader’s place, Back returns there, and its run opens', async ({
+test('a glossary entry opens from a term, Back returns to the term, and the entry’s example run opens', async ({
   page,
 }) => {
   await page.goto('/?glossary=quorum');
@@ -12,13 +11,13 @@ test('an entry opens over the reader’s place, Back returns there, and its run 
   await page.reload();
   const link = panel.getByRole('link', { name: 'partition', exact: true });
   await link.focus();
-  await withAxe(page);
-  expect(await findings(page)).toEqual([]);
+  await injectAxe(page);
+  expect(await axeViolations(page)).toEqual([]);
 
   await page.keyboard.press('Enter');
   const entry = page.getByRole('dialog', { name: /^Network partition/ });
   await expect(entry).toBeVisible();
-  expect(await findings(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
   await page.goBack();
   await expect(entry).toHaveCount(0);
   await expect(link).toBeFocused();

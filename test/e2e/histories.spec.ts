@@ -1,24 +1,32 @@
-/** Histories brought to the page, and taken from it: by hand, by drop, whole, broken and endless. */
+/** Tests importing and exporting histories in the page, including damaged and very large files. */
 import type { Page } from '@playwright/test';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { check as commandCheck } from '../../src/cli/check.ts';
 import type { Mode } from '../../src/engine/index.ts';
-import { runText } from '../../src/records/run-histories.ts';
-import type { WrittenFormat } from '../../src/records/write.ts';
-import { atRest, expectHash, fragmentOf, openRun, replayed, runOf, shared } from './run-by-link.ts';
-import { findings, withAxe } from './steps/axe.ts';
+import { runText } from '../../src/history-io/run-histories.ts';
+import type { WrittenFormat } from '../../src/history-io/write.ts';
+import {
+  waitForFreePlay,
+  expectHash,
+  fragmentOf,
+  openRun,
+  replayed,
+  runOf,
+  readShareLink,
+} from './run-by-link.ts';
+import { axeViolations, injectAxe } from './steps/axe.ts';
 import { consistency } from './steps/dashboard.ts';
-import { TONGUES, check, judged, openHistories } from './steps/histories.ts';
-import { speak } from './steps/languages.ts';
+import { CHECKER_CATALOGUES, check, waitForVerdicts, openHistories } from './steps/histories.ts';
+import { presetLanguage } from './steps/languages.ts';
 import { expect, test } from './steps/test.ts';
 
-const { says } = TONGUES.en;
+const { says } = CHECKER_CATALOGUES.en;
 
 const line = (id: string, last: number): string =>
   `{"id":"${id}","model":"register","init":0,"events":[[0,"invoke","write",1],[0,"ok","write",1],[1,"invoke","read",null],[1,"ok","read",${last}]]}`;
 const MOMENT = 3_800_000;
 
-/** As if somebody let a file go over the map. */
+/** Simulates dropping a file onto the map. */
 async function drop(page: Page, name: string, text: string): Promise<void> {
   const data = await page.evaluateHandle(
     ([called, content]) => {
@@ -32,14 +40,14 @@ async function drop(page: Page, name: string, text: string): Promise<void> {
   await page.dispatchEvent('.map', 'drop', { dataTransfer: data });
 }
 
-test('of a file each history has its verdict, the bad one its proof, and the run goes on', async ({
+test('a dropped file gives a verdict per history and a proof of the violation, and leaves the run unchanged', async ({
   page,
 }) => {
   const run = runOf('ap');
   await openRun(page, run, MOMENT);
   await drop(page, 'three.jsonl', [line('good', 1), line('stale', 0), '{"id":"half"'].join('\n'));
   const panel = page.getByRole('dialog', { name: says.title });
-  await judged(panel);
+  await waitForVerdicts(panel);
   await expect(panel).toContainText(says.headline({ ok: 1, violated: 1, unknown: 0, broken: 1 }));
 
   await panel.getByRole('button', { name: 'stale' }).click();
@@ -49,7 +57,7 @@ test('of a file each history has its verdict, the bad one its proof, and the run
   await panel.getByRole('button', { name: says.all }).click();
   await expect(panel.getByRole('button', { name: 'three.jsonl:3' })).toContainText('Line 3: ');
 
-  // By keys the way goes on from where it was.
+  // Focus returns to the entry that was opened, so keyboard navigation continues from there.
   await expect(panel.getByRole('button', { name: 'stale' })).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(panel.getByText(says.verdicts.violated)).toBeFocused();
@@ -73,7 +81,7 @@ const DAMAGED: readonly (readonly [name: string, text: string, reason: RegExp])[
   ['empty.jsonl', '', /Line 1: There is no operation/],
 ];
 
-test('a damaged file is answered with its line and the reason, and the next one is welcome @prove', async ({
+test('a damaged file is rejected with a line number and reason, and a valid file can be checked next @prove', async ({
   page,
 }) => {
   await openRun(page, runOf('cp'), MOMENT);
@@ -88,7 +96,7 @@ test('a damaged file is answered with its line and the reason, and the next one 
   await expect(panel.getByText(says.verdicts.ok)).toBeVisible();
 });
 
-test('a file without end can be stopped, and what was judged by then stays @prove', async ({
+test('checking a very large file can be stopped, and keeps the verdicts so far @prove', async ({
   page,
 }, info) => {
   const path = info.outputPath('endless.jsonl');
@@ -100,11 +108,11 @@ test('a file without end can be stopped, and what was judged by then stays @prov
   await panel.getByRole('button', { name: says.stop }).click();
   await expect(panel.getByText(says.stopped)).toBeVisible();
   await expect(panel.locator('progress')).toHaveCount(0);
-  const told = await panel.locator('summary').textContent();
-  expect(Number(/[\d,]+$/.exec(told ?? '')?.[0].replaceAll(',', ''))).toBeLessThan(400_000);
+  const summaryText = await panel.locator('summary').textContent();
+  expect(Number(/[\d,]+$/.exec(summaryText ?? '')?.[0].replaceAll(',', ''))).toBeLessThan(400_000);
 });
 
-test('where only the operations say what a system promised, somebody may know better @prove', async ({
+test('the user can override a model that was inferred from the operations @prove', async ({
   page,
 }) => {
   await openRun(page, runOf('cp'), MOMENT);
@@ -119,20 +127,22 @@ test('where only the operations say what a system promised, somebody may know be
   await expect(panel.getByText(says.verdicts.violated)).toBeVisible();
 });
 
-test('a scenario let go over the page is opened, not checked @prove', async ({ page }) => {
+test('a dropped scenario file is opened as a run, not checked as a history @prove', async ({
+  page,
+}) => {
   await openRun(page, runOf('cp'), MOMENT);
   const run = runOf('ap', { seed: 11 });
   await drop(page, 'run.json', JSON.stringify(run));
   await expect(page.getByRole('radio', { name: /^AP/ })).toBeChecked();
   await expect(page.getByRole('dialog')).toHaveCount(0);
-  expect((await shared(page)).link.run.seed).toBe(11);
+  expect((await readShareLink(page)).link.run.seed).toBe(11);
 });
 
 for (const [mode, format] of [
   ['ap', 'jsonl'],
   ['cp', 'edn'],
 ] as const satisfies readonly (readonly [Mode, WrittenFormat])[]) {
-  test(`the run on screen leaves as ${format}, and is judged the same wherever it arrives @prove`, async ({
+  test(`the current run exports as ${format} and gets the same verdict from the CLI and the page @prove`, async ({
     page,
   }, info) => {
     const run = runOf(mode);
@@ -160,19 +170,17 @@ for (const [mode, format] of [
 }
 
 for (const language of ['en', 'hi-Latn', 'hi'] as const) {
-  test(`axe finds nothing wrong with a checked file, ${language} @touch @prove`, async ({
-    page,
-  }) => {
-    await speak(page, language, true);
+  test(`the history checker panel passes axe, ${language} @touch @prove`, async ({ page }) => {
+    await presetLanguage(page, language, true);
     await page.goto(`./#${fragmentOf(runOf('cp'), MOMENT)}`);
-    await atRest(page);
+    await waitForFreePlay(page);
     const panel = await openHistories(page, language);
-    await withAxe(page);
-    expect(await findings(page)).toEqual([]);
+    await injectAxe(page);
+    expect(await axeViolations(page)).toEqual([]);
     await check(panel, 'two.jsonl', `${line('good', 1)}\n${line('stale', 0)}\n{`);
-    expect(await findings(page)).toEqual([]);
+    expect(await axeViolations(page)).toEqual([]);
     await panel.getByRole('button', { name: 'stale' }).click();
-    await judged(panel);
-    expect(await findings(page)).toEqual([]);
+    await waitForVerdicts(panel);
+    expect(await axeViolations(page)).toEqual([]);
   });
 }

@@ -1,11 +1,11 @@
-/** India on the built app: opened by hand, cut with mouse, finger and keys, looked into, let in. */
+/** Tests the India map in the built app: switching to it, cutting links, inspecting replicas and traffic. */
 import type { Locator, Page } from '@playwright/test';
 import { INDIA_CUTS, INDIA_HOSTS } from '../../src/engine/scenario/library/india.ts';
 import type { Run } from '../../src/engine/index.ts';
-import { rows } from '../../src/ui/panels/city/rows.ts';
-import { en as city } from '../../src/words/city/en.ts';
-import { en as hands } from '../../src/words/hands/en.ts';
-import { rupees } from '../../src/words/format.ts';
+import { rows } from '../../src/ui/panels/maps/rows.ts';
+import { en as city } from '../../src/i18n/city/en.ts';
+import { en as hands } from '../../src/i18n/faults/en.ts';
+import { rupees } from '../../src/i18n/format.ts';
 import { openRun, pay, replayed, runOf } from './run-by-link.ts';
 import { finding, quorum } from './steps/dashboard.ts';
 import { CATALOGUES } from './steps/languages.ts';
@@ -20,16 +20,16 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 const sign = (page: Page, place: string) => page.locator(`.map-sign[data-host="${place}"]`);
 
-const openStage = (page: Page, map: 'india' | 'mumbai'): Promise<void> =>
+const openMap = (page: Page, map: 'india' | 'mumbai'): Promise<void> =>
   on.destination({ page }, words.navigation[map]).click();
 
 const india = (more: Partial<Run>): Run => ({ ...runOf('cp', more), scenario: 'india' });
 
-test('@touch opened by the map’s switch, Delhi drawn off, one line rerouted, and back to Mumbai', async ({
+test('@touch switches to India, partitions Delhi with a stroke, reroutes around a cut link, and returns to Mumbai', async ({
   page,
 }, info) => {
   await on.skip(await on.visit(page));
-  await openStage(page, 'india');
+  await openMap(page, 'india');
   await expect(sign(page, 'mumbai')).toHaveAccessibleName(
     /^Mumbai: ₹600, 3 replicas\. Mumbai 1: ₹600/,
   );
@@ -47,50 +47,52 @@ test('@touch opened by the map’s switch, Delhi drawn off, one line rerouted, a
   await expect(page.getByText(/Rerouted via Bengaluru, \+28\s*ms/)).toBeVisible();
   await expect(on.caption({ page })).toContainText('messages go the long way round');
 
-  await openStage(page, 'mumbai');
+  await openMap(page, 'mumbai');
   await expect(page.locator('.map-sign')).toHaveCount(5);
 });
 
-test('a sign opens to its three copies by keyboard, and one of them to its inside @prove', async ({
+test('a city’s value label expands to its three replicas by keyboard, and a replica opens the inspector @prove', async ({
   page,
 }) => {
   await openRun(page, india({ interventions: [] }), 2_000_000);
   await sign(page, 'delhi').focus();
   await expect(page.locator('.city-glance')).toContainText('Delhi 2');
   await page.keyboard.press('Enter');
-  const copies = page.getByRole('group', { name: 'Delhi', exact: true });
-  await expect(copies.getByRole('button')).toHaveCount(3);
-  await expect(copies.getByRole('button').first()).toBeFocused();
+  const replicas = page.getByRole('group', { name: 'Delhi', exact: true });
+  await expect(replicas.getByRole('button')).toHaveCount(3);
+  await expect(replicas.getByRole('button').first()).toBeFocused();
   await page.keyboard.press('Escape');
   await expect(sign(page, 'delhi')).toBeFocused();
   await page.keyboard.press('Enter');
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
-  // As of a sign of one copy, its deeds are offered; looking inside is the first of them.
+  // Each replica has the usual fault menu, with the inspector as its first entry.
   const menu = page.getByRole('group', { name: hands.menu({ thing: 'Delhi 2' }) });
   await expect(menu.getByRole('button', { name: words.inside.look })).toBeFocused();
   await page.keyboard.press('Escape');
   await expect(menu).toHaveCount(0);
-  await expect(copies.getByRole('button').nth(1)).toBeFocused();
+  await expect(replicas.getByRole('button').nth(1)).toBeFocused();
   await page.keyboard.press('Enter');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('dialog')).toContainText('Delhi 2');
 });
 
-test('@touch a copy behind a sign is paused from its own menu @prove', async ({ page }, info) => {
+test('@touch one replica of a city can be paused from its own menu @prove', async ({
+  page,
+}, info) => {
   await openRun(page, india({ interventions: [] }), 2_000_000);
   const press = (on_: Locator) => (info.project.name === 'touch' ? on_.tap() : on_.click());
   await press(sign(page, 'delhi'));
-  const copies = page.getByRole('group', { name: 'Delhi', exact: true });
-  await press(copies.getByRole('button', { name: /^Delhi 3/ }));
+  const replicas = page.getByRole('group', { name: 'Delhi', exact: true });
+  await press(replicas.getByRole('button', { name: /^Delhi 3/ }));
   const menu = page.getByRole('group', { name: hands.menu({ thing: 'Delhi 3' }) });
   await press(menu.getByRole('button', { name: hands.copy.pause }));
   await expect(page.locator('.toast')).toContainText(hands.done.pause({ place: 'Delhi 3' }));
-  await expect(copies).toHaveCount(0);
+  await expect(replicas).toHaveCount(0);
   await expect(sign(page, 'delhi')).toHaveAccessibleName(/Delhi 3[^.]*paused/);
 });
 
-test('with Delhi off LOCAL_QUORUM answers in both cities, and they tell different stories @prove', async ({
+test('with Delhi partitioned, LOCAL_QUORUM accepts writes in both cities and their values diverge @prove', async ({
   page,
 }) => {
   const run = india({

@@ -1,12 +1,12 @@
-/** Lessons in a real browser: by keyboard, by roles alone, at each size, made and shared, and on paper. */
+/** Tests lessons in a browser: keyboard and screen-reader use, layout, authoring, sharing and printing. */
 import type { Page, Route } from '@playwright/test';
 import { LESSONS } from '../../src/engine/index.ts';
 import { fragmentOf } from '../../src/store/lesson/links.ts';
-import { loadLearn } from '../../src/words/load-learn.ts';
+import { loadLearn } from '../../src/i18n/load-learn.ts';
 import solutions from '../lesson/solutions.json' with { type: 'json' };
-import { findings, withAxe } from './steps/axe.ts';
-import { speak } from './steps/languages.ts';
-import { misfits } from './steps/misfits.ts';
+import { axeViolations, injectAxe } from './steps/axe.ts';
+import { presetLanguage } from './steps/languages.ts';
+import { layoutDefects } from './steps/layout-defects.ts';
 import { openPanel } from './steps/open-panel.ts';
 import { expect, test } from './steps/test.ts';
 
@@ -23,16 +23,16 @@ async function tabTo(page: Page, name: string): Promise<void> {
   throw new Error(`Tab does not lead to ${name}`);
 }
 
-test('the link of a solution is judged again by the page’s worker', async ({ page }) => {
+test('opening a solution link re-verifies the solution in the worker', async ({ page }) => {
   await page.goto(`/#${solutions['pending twice']}`);
   await expect(text(page, 'Solved.')).toBeVisible();
   await expect(page.getByRole('listitem').first()).toContainText('Taken for Asha: ₹400');
 });
 
-test('free play’s controls are gone while a lesson is fetched, and back if that fails', async ({
+test('free play’s controls are hidden while a lesson loads, and return if loading fails', async ({
   page,
 }) => {
-  await speak(page, 'en', true);
+  await presetLanguage(page, 'en', true);
   const asked = new Promise<Route>((resolve) => {
     void page.route(/assets\/lesson-[\w-]{8}\.css$/, resolve);
   });
@@ -44,7 +44,7 @@ test('free play’s controls are gone while a lesson is fetched, and back if tha
   await expect(button(page, 'Asha: pay ₹400')).toBeVisible();
 });
 
-test('the first lesson by keyboard alone @prove', async ({ page }) => {
+test('the first lesson can be completed by keyboard alone @prove', async ({ page }) => {
   const enter = async (name: string): Promise<void> => {
     await expect(button(page, name)).toBeVisible();
     await page.keyboard.press('Enter');
@@ -73,13 +73,13 @@ test('the first lesson by keyboard alone @prove', async ({ page }) => {
   await expect(text(page, /CP stays linearizable by refusing/)).toBeVisible();
 });
 
-test('Pending by roles and names alone, with nothing for axe to find @prove @touch', async ({
+test('the Pending lesson can be completed using only ARIA roles and names, and passes axe @prove @touch', async ({
   page,
 }) => {
   const found: string[] = [];
-  const look = async (): Promise<void> => void found.push(...(await findings(page)));
+  const look = async (): Promise<void> => void found.push(...(await axeViolations(page)));
   await page.goto('/?learn');
-  await withAxe(page);
+  await injectAxe(page);
   await text(page, 'All lessons').click();
   await look();
   await button(page, '5. Pending').click();
@@ -112,7 +112,7 @@ test('Pending by roles and names alone, with nothing for axe to find @prove @tou
   expect(found).toEqual([]);
 });
 
-test('a lesson made on the page is opened on a phone, in Hindi @prove', async ({
+test('a lesson authored in the page can be played from its link on a phone, in Hindi @prove', async ({
   page,
   browser,
 }) => {
@@ -135,8 +135,8 @@ test('a lesson made on the page is opened on a phone, in Hindi @prove', async ({
   await expect(text(page, 'Paid: right in this run')).toBeVisible();
   await expect(page.locator('[aria-busy=false]')).toBeVisible();
   const address = await page.getByRole('textbox', { name: /link/i }).inputValue();
-  await withAxe(page);
-  expect(await findings(page)).toEqual([]);
+  await injectAxe(page);
+  expect(await axeViolations(page)).toEqual([]);
 
   const context = await browser.newContext({
     viewport: { width: 360, height: 640 },
@@ -156,12 +156,12 @@ test('a lesson made on the page is opened on a phone, in Hindi @prove', async ({
 });
 
 for (const language of ['en', 'hi-Latn', 'hi'] as const) {
-  test(`the handout is one A4 sheet, and the teacher’s copy a page more, in ${language} @prove`, async ({
+  test(`the handout prints on two A4 pages, and the teacher’s copy on three, in ${language} @prove`, async ({
     page,
   }) => {
     test.slow();
     const { hall, lessons } = await loadLearn(language);
-    await speak(page, language, true);
+    await presetLanguage(page, language, true);
     await page.goto('/?learn');
     await page.evaluate(() => {
       window.print = () => document.body.setAttribute('data-printed', '');
@@ -198,19 +198,19 @@ for (const language of ['en', 'hi-Latn', 'hi'] as const) {
 
 for (const language of ['en', 'hi-Latn', 'hi'] as const) {
   for (const lesson of LESSONS) {
-    test(`each bet, figure and task of ${lesson.id} fits a cheap phone and a projector, in ${language} @prove`, async ({
+    test(`every prediction, figure and exercise of ${lesson.id} fits a small phone and a projector, in ${language} @prove`, async ({
       page,
     }) => {
       const found: string[] = [];
       const look = async (name: string): Promise<void> => {
-        // Misfits are not looked for behind a panel.
+        // The layout checker skips content behind an open panel, so none may be open.
         await expect(page.getByRole('dialog')).toHaveCount(0);
         for (const [width, height] of [
           [360, 640],
           [1280, 720],
         ] as const) {
           await page.setViewportSize({ width, height });
-          // The map is laid out once its new size is known, and drawn a frame later.
+          // Wait for the map, which is laid out after a resize and drawn a frame later.
           for (let frames = 0; frames < 4; frames++)
             await page.evaluate(() => new Promise(requestAnimationFrame));
           const hidden = await page.evaluate(() =>
@@ -218,11 +218,14 @@ for (const language of ['en', 'hi-Latn', 'hi'] as const) {
               (one) => one.scrollHeight - one.clientHeight,
             ),
           );
-          const wrong = [...(await misfits(page)), ...(Math.max(...hidden) > 1 ? ['scrolls'] : [])];
+          const wrong = [
+            ...(await layoutDefects(page)),
+            ...(Math.max(...hidden) > 1 ? ['scrolls'] : []),
+          ];
           found.push(...wrong.map((one) => `${lesson.id} ${name} at ${width}: ${one}`));
         }
       };
-      await speak(page, language, true);
+      await presetLanguage(page, language, true);
       for (const [step, { bet, exercise, figure, plays, say }] of lesson.steps.entries()) {
         if (!bet && !exercise && !figure) continue;
         await page.goto(`/#${fragmentOf({ lesson, step })}`);

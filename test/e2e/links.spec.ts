@@ -1,4 +1,4 @@
-/** Links and files from other people: the same moment in a fresh browser, or a message; never harm. */
+/** Tests shared links and files: valid ones restore the same state, and bad ones only show an error. */
 import type { Page } from '@playwright/test';
 import { deflateSync, strToU8 } from 'fflate';
 import { ENGINE_REVISION } from '../../src/engine/index.ts';
@@ -6,17 +6,17 @@ import type { Intervention } from '../../src/engine/index.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { toBase64Url } from '../../src/share/bytes.ts';
 import { LINK_LENGTH_MAX } from '../../src/share/link.ts';
-import { hi as share } from '../../src/words/share/hi.ts';
+import { hi as share } from '../../src/i18n/share/hi.ts';
 import {
-  atRest,
+  waitForFreePlay,
   expectHash,
   fragmentOf,
-  hands,
+  partitionTimeline,
   openRun,
   pay,
   replayed,
   runOf,
-  shared,
+  readShareLink,
 } from './run-by-link.ts';
 import { openMenu, rowOf } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
@@ -30,13 +30,15 @@ async function pause(page: Page): Promise<void> {
   await expect(page.getByRole('button', { name: 'Play', exact: true })).toBeVisible();
 }
 
-test('hands made here, opened there: the same moment, hash and balances', async ({ browser }) => {
+test('a link shared from one browser opens in another with the same playhead, hash and balances', async ({
+  browser,
+}) => {
   const sender = await (await browser.newContext()).newPage();
   await sender.goto('./?embed');
-  await atRest(sender);
-  const rule = sender.getByRole('radio', { name: /^AP / });
-  // A rule chosen while the first run still loads is not heard.
-  await expect(async () => rule.check({ force: true, timeout: 1000 })).toPass();
+  await waitForFreePlay(sender);
+  const apMode = sender.getByRole('radio', { name: /^AP / });
+  // Retry: a mode selected while the first run is loading is ignored.
+  await expect(async () => apMode.check({ force: true, timeout: 1000 })).toPass();
   await sender.keyboard.press('1');
   await expect(sender.locator('.toast, [data-cut], .map-chip').first()).toBeVisible();
   await sender
@@ -50,7 +52,7 @@ test('hands made here, opened there: the same moment, hash and balances', async 
     .click();
   await expect(sender.locator('.phone-row[data-client=ravi] output')).toContainText('Paid');
   await pause(sender);
-  const { fragment, link } = await shared(sender);
+  const { fragment, link } = await readShareLink(sender);
   expect(link.run.mode).toBe('ap');
   expect(link.run.interventions.map(({ kind }) => kind)).toEqual(['cut', 'invoke', 'invoke']);
   expect(fragment).toMatch(/^[A-Za-z0-9._-]{1,240}$/);
@@ -60,46 +62,46 @@ test('hands made here, opened there: the same moment, hash and balances', async 
 
   const receiver = await (await browser.newContext()).newPage();
   await receiver.goto(`./#${fragment}`);
-  await atRest(receiver);
+  await waitForFreePlay(receiver);
   await expectHash(receiver, simulation.traceHash());
   expect(await balances(receiver)).toEqual(await balances(sender));
   await expect(receiver.getByRole('radio', { name: /^AP / })).toBeChecked();
   await expect(toast(receiver)).toHaveCount(0);
-  const again = await shared(receiver);
+  const again = await readShareLink(receiver);
   expect(again.fragment).toBe(fragment);
 });
 
-test('five hands fit in 240 characters, twenty in 2,000, as the page shares them @prove', async ({
+test('a shared link fits in 240 characters with five interventions, and in 2,000 with twenty @prove', async ({
   page,
 }) => {
   await openRun(page, runOf('ap'), 6_000_000);
-  expect((await shared(page)).fragment.length).toBeLessThanOrEqual(240);
+  expect((await readShareLink(page)).fragment.length).toBeLessThanOrEqual(240);
 
   const twenty: Intervention[] = [0, 4_000_000, 8_000_000, 12_000_000].flatMap((from) =>
-    hands(from),
+    partitionTimeline(from),
   );
   const run = runOf('tunable', { interventions: twenty, seed: 2_147_483_646 });
   await page.goto(`./#${fragmentOf(run, 17_123_457)}`);
   await expectHash(page, replayed(run, 17_123_457).traceHash());
-  const { fragment, link } = await shared(page);
+  const { fragment, link } = await readShareLink(page);
   expect(link.run.interventions).toEqual(twenty);
   expect(fragment.length).toBeLessThanOrEqual(2_000);
 });
 
-test('a reload comes back to the same moment @prove', async ({ page }) => {
+test('a reload restores the same run and playhead @prove', async ({ page }) => {
   const run = runOf('ap');
   await openRun(page, run, 1_000_000);
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect(page.locator('.phone-row[data-client=asha] output')).toContainText('Paid');
   await pause(page);
-  const before = await shared(page);
+  const before = await readShareLink(page);
   await page.reload();
-  await atRest(page);
+  await waitForFreePlay(page);
   await expectHash(page, replayed(run, before.link.playhead).traceHash());
-  expect((await shared(page)).fragment).toBe(before.fragment);
+  expect((await readShareLink(page)).fragment).toBe(before.fragment);
 });
 
-test('a link of another engine revision is replayed, and says so', async ({ page }) => {
+test('a link from a newer engine revision is replayed with a notice', async ({ page }) => {
   const run = runOf('ap', { engineRevision: ENGINE_REVISION + 1 });
   await page.goto(
     `./#${fragmentOf(run, 6_000_000, { prefixHash: 1, firstContradiction: 3_100_000 })}`,
@@ -110,7 +112,9 @@ test('a link of another engine revision is replayed, and says so', async ({ page
   await expectHash(page, replayed(run, 6_000_000).traceHash());
 });
 
-test('a link of this revision whose hash is not ours says so', async ({ page }) => {
+test('warns when a link from the same engine revision replays to a different hash', async ({
+  page,
+}) => {
   await page.goto(`./#${fragmentOf(runOf('ap'), 6_000_000, { prefixHash: 1 })}`);
   await expect(toast(page)).toContainText('its hash differs');
 });
@@ -120,7 +124,7 @@ const deflated = (value: unknown): string =>
 const good = fragmentOf(runOf('cp'), 6_000_000);
 const SCRIPT = '<img src=x onerror="window.hacked=1"><script>window.hacked=1</script>';
 
-/** What is wrong with each, in the words of the message. */
+/** Invalid links, each with the error message it must produce. */
 const BAD_LINKS: readonly (readonly [name: string, fragment: string, says: RegExp])[] = [
   ['nothing of ours', 'hello', /does not look like a link/],
   ['a script', SCRIPT, /does not look like a link/],
@@ -162,40 +166,40 @@ const BAD_LINKS: readonly (readonly [name: string, fragment: string, says: RegEx
   ],
 ];
 
-test('a bad link: a message that names the problem, and the run stays @prove', async ({ page }) => {
+test('an invalid link shows a specific error and leaves the current run unchanged @prove', async ({
+  page,
+}) => {
   const errors: string[] = [];
   page.on('pageerror', (error) => errors.push(String(error)));
   const run = runOf('ap');
   await openRun(page, run, 6_000_000);
-  const before = await shared(page);
-  for (const [name, fragment, says] of BAD_LINKS) {
+  const before = await readShareLink(page);
+  for (const [name, fragment, message] of BAD_LINKS) {
     await test.step(name, async () => {
       await page.evaluate((hash) => {
         window.location.hash = hash;
       }, fragment);
-      await expect(toast(page)).toContainText(says);
+      await expect(toast(page)).toContainText(message);
       await expect(toast(page)).toContainText('Your run stays.');
       await page.getByRole('main').getByRole('button', { name: 'Dismiss' }).click();
       await expect(toast(page)).toHaveCount(0);
     });
   }
-  expect((await shared(page)).fragment).toBe(before.fragment);
+  expect((await readShareLink(page)).fragment).toBe(before.fragment);
   await expectHash(page, replayed(run, 6_000_000).traceHash());
   expect(await page.evaluate(() => 'hacked' in window)).toBe(false);
   expect(errors).toEqual([]);
 });
 
-test('a bad link as the first thing ever opened: the message, and the opening', async ({
-  page,
-}) => {
+test('an invalid link on a first visit shows an error and starts the opening', async ({ page }) => {
   await page.goto(`./#${good.slice(0, 30)}`);
   await expect(toast(page)).toContainText('damaged or cut short');
   await expect(page.locator('main.stage')).toHaveAttribute('data-beat', /hello|agree|cut/);
 });
 
-test('a link pasted into the page opens @prove', async ({ page }) => {
+test('a link pasted into the Open dialog loads its run @prove', async ({ page }) => {
   await page.goto('./?embed');
-  await atRest(page);
+  await waitForFreePlay(page);
   const run = runOf('cp', { interventions: [pay(1_200_001, 'asha', 50)] });
   await openMenu({ page });
   await rowOf({ page }, 'Open a link or a file').click();
@@ -204,7 +208,7 @@ test('a link pasted into the page opens @prove', async ({ page }) => {
   await expectHash(page, replayed(run, 2_000_000).traceHash());
 });
 
-/** The stage as a file, with one thing changed. */
+/** Returns the Mumbai scenario as JSON, with the given fields overridden. */
 const file = (more: object): string => JSON.stringify({ ...mumbai, name: 'mine', ...more });
 const [firstFibre, ...otherFibres] = mumbai.fibres;
 const [firstClient, ...otherClients] = mumbai.clients;
@@ -243,13 +247,13 @@ const BAD_FILES: readonly (readonly [name: string, text: string, says: RegExp])[
   ['too deep', `${'['.repeat(60_000)}${']'.repeat(60_000)}`, /too large/],
 ];
 
-test('scenario files: ours opens, bad ones say which field, and the run stays @prove', async ({
+test('a valid scenario file opens; an invalid one names the bad field and leaves the run unchanged @prove', async ({
   page,
 }) => {
   const errors: string[] = [];
   page.on('pageerror', (error) => errors.push(String(error)));
   await page.goto('./?embed');
-  await atRest(page);
+  await waitForFreePlay(page);
   const open = async (text: string): Promise<void> => {
     await openMenu({ page });
     await rowOf({ page }, 'Open a link or a file').click();
@@ -263,26 +267,26 @@ test('scenario files: ours opens, bad ones say which field, and the run stays @p
   };
   await open(file({}));
   await expect(toast(page)).toHaveCount(0);
-  // It runs at once; what follows compares moments.
+  // The run starts playing at once. Pause it, because the checks below compare playheads.
   await pause(page);
-  const before = await shared(page);
+  const before = await readShareLink(page);
   expect(before.link.run.scenario).toMatchObject({ name: 'mine' });
-  for (const [name, text, says] of BAD_FILES) {
+  for (const [name, text, message] of BAD_FILES) {
     await test.step(name, async () => {
       await open(text);
-      await expect(toast(page)).toContainText(says);
+      await expect(toast(page)).toContainText(message);
       await expect(toast(page)).toContainText('Your run stays.');
       await page.getByRole('button', { name: 'Dismiss' }).click();
     });
   }
-  expect((await shared(page)).fragment).toBe(before.fragment);
+  expect((await readShareLink(page)).fragment).toBe(before.fragment);
   expect(errors).toEqual([]);
 });
 
-test.describe('whoever is sent a run', () => {
+test.describe('the recipient of a shared link', () => {
   test.use({ locale: 'hi-IN' });
 
-  test('reads in their own language what it is, and plays it from its start @touch @prove', async ({
+  test('sees a summary of the run in their own language and can play it from the start @touch @prove', async ({
     page,
   }) => {
     await page.goto(`./#${fragmentOf(runOf('ap'), 6_000_000, { language: 'en' })}`);

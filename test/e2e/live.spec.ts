@@ -1,20 +1,20 @@
-/** From a fresh page one drag shows the trade-off on the dashboard, with no menu and no scrolling. */
+/** Checks that on a fresh page one drag shows the CAP trade-off on the dashboard, without menus or scrolling. */
 import type { Locator, Page } from '@playwright/test';
 import { MUMBAI_CUTS } from '../../src/engine/scenario/library/mumbai.ts';
-import { en as live } from '../../src/words/dashboard/en.ts';
-import { en as words } from '../../src/words/en.ts';
-import { LANGUAGES } from '../../src/words/load.ts';
-import { findings, withAxe } from './steps/axe.ts';
+import { en as live } from '../../src/i18n/dashboard/en.ts';
+import { en as words } from '../../src/i18n/en.ts';
+import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
+import { axeViolations, injectAxe } from './steps/axe.ts';
 import { availability, consistency, overlap, quorum, row, ROWS } from './steps/dashboard.ts';
-import { Hand, WAYS } from './steps/deeds.ts';
-import { misfits } from './steps/misfits.ts';
+import { UserDriver, INPUT_METHODS } from './steps/faults.ts';
+import { layoutDefects } from './steps/layout-defects.ts';
 import * as on from './steps/page.ts';
 import type { Visit } from './steps/page.ts';
 import { smallText } from './steps/small-text.ts';
 import { draw, expectInsideMap, lineAcross, loopAround } from './steps/strokes.ts';
 import { expect, test } from './steps/test.ts';
 
-/** Seconds of the run, not of the clock. */
+/** How soon after the cut the dashboard must show its effect, in simulated seconds. */
 const WITHIN = 5;
 const NEAR = 0.1;
 
@@ -40,17 +40,17 @@ const MAPS = {
 
 const EVERY_DAY = ['mumbai mouse 1280', 'india touch 360'];
 
-/** The moment on screen, in seconds. */
+/** Returns the playhead in seconds. */
 const now = async (page: Page): Promise<number> =>
   Number(await page.locator('footer').getByRole('slider').getAttribute('aria-valuenow'));
 
-/** The share of requests answered, which a figure gives in percent or, of few, as counts. */
+/** Parses an availability figure ("97 %", or "3/4" for few requests) into a fraction. */
 async function shareOf(figure: Locator): Promise<number> {
   const [, answered, of = 100] = /^([\d.]+)(?:\/(\d+)|\s%)/.exec(await figure.innerText()) ?? [];
   return Number(answered) / Number(of);
 }
 
-/** What each chart draws of the mode on screen. */
+/** Returns the SVG path data that each dashboard chart draws for the current mode. */
 const curves = (visit: Visit): Promise<string[]> =>
   Promise.all(
     ROWS.map((name) =>
@@ -83,42 +83,42 @@ async function expectAllInView(visit: Visit): Promise<void> {
   expect(scrolling).toEqual([]);
 }
 
-/** From the mode before it in the toggle. */
-async function nextMode(visit: Visit, hand: Hand, mode: 'ap' | 'tunable'): Promise<void> {
-  if (hand.way === 'keyboard') {
-    await on.rule(visit, mode === 'ap' ? 'cp' : 'ap').focus();
+/** Selects `mode`. By keyboard, this moves right from the preceding option in the toggle. */
+async function nextMode(visit: Visit, user: UserDriver, mode: 'ap' | 'tunable'): Promise<void> {
+  if (user.way === 'keyboard') {
+    await on.modeRadio(visit, mode === 'ap' ? 'cp' : 'ap').focus();
     await visit.page.keyboard.press('ArrowRight');
-  } else await hand.press(on.ruleLabel(visit, mode));
-  await expect(on.rule(visit, mode)).toBeChecked();
+  } else await user.press(on.modeRadioLabel(visit, mode));
+  await expect(on.modeRadio(visit, mode)).toBeChecked();
 }
 
-async function chooseOne(hand: Hand, letter: 'R' | 'W'): Promise<void> {
-  const choice = quorum(hand, letter);
-  // The list that a pointer opens is the browser's own, out of a test's reach.
-  if (hand.way === 'keyboard') await choice.press('Home');
+async function chooseOne(user: UserDriver, letter: 'R' | 'W'): Promise<void> {
+  const choice = quorum(user, letter);
+  // A native select's popup cannot be clicked from a test, so use `selectOption`.
+  if (user.way === 'keyboard') await choice.press('Home');
   else await choice.selectOption('1');
   await expect(choice).toHaveValue('1');
 }
 
-async function tradeOff(hand: Hand, map: keyof typeof MAPS): Promise<void> {
-  const { page } = hand;
+async function tradeOff(user: UserDriver, map: keyof typeof MAPS): Promise<void> {
+  const { page } = user;
   const { minority, majority, replicas, line } = MAPS[map];
   const visit = await on.visit(page);
   await on.skip(visit, { traffic: true });
   if (map === 'india') {
-    await hand.press(on.destination(visit, words.navigation.india));
-    await expect(hand.sign('delhi')).toBeVisible();
+    await user.press(on.destination(visit, words.navigation.india));
+    await expect(user.sign('delhi')).toBeVisible();
   }
   await expect(consistency(visit)).toHaveText(live.consistency.linearizable);
   await expect(row(visit, 'latency')).toContainText(live.latency.p99);
   const [small, large] = [availability(visit, minority), availability(visit, majority)];
 
   await test.step('CP: the minority is unavailable and the majority available', async () => {
-    if (hand.way === 'keyboard') await page.keyboard.press('1');
+    if (user.way === 'keyboard') await page.keyboard.press('1');
     else {
       const points = await line(page);
       await expectInsideMap(page, points);
-      await draw(await hand.pen(), points);
+      await draw(await user.pen(), points);
     }
     await expect(small).toBeVisible();
     const cutAt = await now(page);
@@ -136,7 +136,7 @@ async function tradeOff(hand: Hand, map: keyof typeof MAPS): Promise<void> {
   });
 
   await test.step('AP: both sides are available, with violations', async () => {
-    await nextMode(visit, hand, 'ap');
+    await nextMode(visit, user, 'ap');
     await expect(consistency(visit)).toHaveText(/^[1-9][\d,]* violations?$/);
     for (const side of [small, large]) {
       await expect.poll(() => shareOf(side)).toBeGreaterThanOrEqual(1 - NEAR);
@@ -144,13 +144,13 @@ async function tradeOff(hand: Hand, map: keyof typeof MAPS): Promise<void> {
     await expectAllInView(visit);
   });
 
-  await test.step('Tunable: R and W are set in place, and decide who answers', async () => {
-    await nextMode(visit, hand, 'tunable');
+  await test.step('Tunable: setting R and W on the dashboard changes which side is available', async () => {
+    await nextMode(visit, user, 'tunable');
     await expect(quorum(visit, 'N')).toHaveValue(String(replicas));
     await expect(overlap(visit)).toContainText(words.tunable.overlap);
     await expect.poll(() => shareOf(small)).toBeLessThanOrEqual(NEAR);
-    await chooseOne(hand, 'R');
-    await chooseOne(hand, 'W');
+    await chooseOne(user, 'R');
+    await chooseOne(user, 'W');
     await expect(overlap(visit)).toContainText(words.tunable.mayMiss);
     await expect.poll(() => shareOf(small)).toBeGreaterThanOrEqual(1 - NEAR);
     await expect(overlap(visit)).toBeInViewport({ ratio: 1 });
@@ -158,7 +158,7 @@ async function tradeOff(hand: Hand, map: keyof typeof MAPS): Promise<void> {
   });
 }
 
-/** Paused in a partition with light traffic, once both sides have figures. */
+/** Partitions South Mumbai under light traffic, and pauses once its availability is shown. */
 async function partitioned(visit: Visit): Promise<void> {
   const { page } = visit;
   await on.skip(visit, { traffic: true });
@@ -166,14 +166,14 @@ async function partitioned(visit: Visit): Promise<void> {
   await page.keyboard.press('1');
   await expect(availability(visit, visit.words.groups.south)).toContainText('%');
   await on.button(visit, visit.words.bar.pause).click();
-  await withAxe(page);
+  await injectAxe(page);
 }
 
-/** What `look` finds under each mode. */
+/** Runs `look` in each mode and returns its findings, prefixed with the mode. */
 async function inEachMode(visit: Visit, look: () => Promise<string[]>): Promise<string[]> {
   const found: string[] = [];
   for (const mode of ['cp', 'ap', 'tunable'] as const) {
-    await on.rule(visit, mode).check();
+    await on.modeRadio(visit, mode).check();
     const grade = mode === 'ap' ? 'good' : 'bad';
     const south = availability(visit, visit.words.groups.south);
     await expect(south).toHaveAttribute('data-grade', grade);
@@ -186,36 +186,36 @@ async function inEachMode(visit: Visit, look: () => Promise<string[]>): Promise<
 }
 
 for (const viewport of SIZES) {
-  test.describe(`${viewport.width}x${viewport.height}`, () => {
+  test.describe(`dashboard at ${viewport.width}x${viewport.height}`, () => {
     test.use({ viewport });
 
     for (const map of ['mumbai', 'india'] as const) {
-      for (const way of WAYS) {
+      for (const way of INPUT_METHODS) {
         const tag = [
           ...(way === 'touch' ? ['@touch-only'] : []),
           ...(EVERY_DAY.includes(`${map} ${way} ${viewport.width}`) ? [] : ['@prove']),
         ];
         test(`one cut shows what each mode gives up: ${map}, by ${way}`, { tag }, ({ page }) =>
-          tradeOff(new Hand(page, way), map),
+          tradeOff(new UserDriver(page, way), map),
         );
       }
     }
 
-    for (const { id } of LANGUAGES) {
-      test(`a partition fits, and axe finds nothing in light and dark: ${id} @prove`, async ({
+    for (const { id } of LANGUAGE_CHOICES) {
+      test(`a partitioned run fits the screen and passes axe in light and dark: ${id} @prove`, async ({
         page,
       }) => {
         const visit = await on.visit(page, id);
         await partitioned(visit);
-        const look = async () => [...(await findings(page)), ...(await misfits(page))];
+        const look = async () => [...(await axeViolations(page)), ...(await layoutDefects(page))];
         expect(await inEachMode(visit, look)).toEqual([]);
       });
     }
   });
 }
 
-for (const { id } of LANGUAGES) {
-  test(`in room view a partition is legible, and axe finds nothing: ${id} @prove`, async ({
+for (const { id } of LANGUAGE_CHOICES) {
+  test(`in presenter view a partitioned run is legible and passes axe: ${id} @prove`, async ({
     page,
   }) => {
     const visit = await on.visit(page, id);
@@ -224,8 +224,8 @@ for (const { id } of LANGUAGES) {
     await on.rowOf(visit, visit.words.doors.room).click();
     await expect(page.locator('html[data-room]')).toHaveCount(1);
     const look = async () => [
-      ...(await findings(page)),
-      ...(await misfits(page)),
+      ...(await axeViolations(page)),
+      ...(await layoutDefects(page)),
       ...(await smallText(page)),
     ];
     expect(await inEachMode(visit, look)).toEqual([]);

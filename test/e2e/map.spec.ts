@@ -1,7 +1,7 @@
-/** The map in the page: strokes with traffic running, phones' lines, and what is shown before a run is there. */
+/** Tests the map: cutting links under traffic, lines from phones to clients, and the loading placeholder. */
 import type { Page } from '@playwright/test';
 import { ISLAND_CITY, fragmentOf, runOf } from './run-by-link.ts';
-import { findings, withAxe } from './steps/axe.ts';
+import { axeViolations, injectAxe } from './steps/axe.ts';
 import * as on from './steps/page.ts';
 import { draw, finger, lineAcross, loopAround, mouse } from './steps/strokes.ts';
 import { expect, test } from './steps/test.ts';
@@ -20,7 +20,7 @@ const expectCut = (page: Page, fibres: readonly string[]) =>
 
 const refusing = (page: Page) => attributes(page, '.map-sign[data-lamp="refusing"]', 'data-host');
 
-/** Signs, plates, tags, nodes and overlays that lie on each other. */
+/** Lists the pairs of map labels, tags, nodes and overlays that overlap. */
 const overlapping = (page: Page) =>
   page.locator('.map').evaluate((map) => {
     const parts = [
@@ -44,12 +44,12 @@ for (const viewport of [
   { width: 1280, height: 720 },
   { width: 360, height: 640 },
 ]) {
-  test.describe(`${viewport.width} x ${viewport.height}`, () => {
+  test.describe(`map at ${viewport.width} x ${viewport.height}`, () => {
     test.use({ viewport, hasTouch: true });
 
     for (const pointer of ['mouse', 'finger'] as const) {
       const tag = (pointer === 'finger') === (viewport.width === 360) ? '' : ' @prove';
-      test(`with traffic, one drag parts South Mumbai and one Delhi: ${pointer}${tag}`, async ({
+      test(`with traffic running, one stroke partitions South Mumbai and another Delhi: ${pointer}${tag}`, async ({
         page,
       }) => {
         await on.skip(await on.visit(page), { traffic: true });
@@ -71,7 +71,9 @@ for (const viewport of [
       });
     }
 
-    test('the still is the map that the opening begins with @prove', async ({ page }) => {
+    test('the static placeholder map lines up with the live map that replaces it @prove', async ({
+      page,
+    }) => {
       let release = (): void => undefined;
       const released = new Promise<void>((resolve) => (release = resolve));
       await page.route('**/assets/*.js', async (route) => {
@@ -89,7 +91,7 @@ for (const viewport of [
   });
 }
 
-test('a link to India shows no other map while it loads', async ({ page }) => {
+test('a link to India never shows the Mumbai map while loading', async ({ page }) => {
   await page.addInitScript(() => {
     const look = (): void => {
       const cables = [...document.querySelectorAll('[data-fibre="harbour"]')];
@@ -110,7 +112,7 @@ test('a link to India shows no other map while it loads', async ({ page }) => {
   await expect(page.locator('html')).not.toHaveAttribute('data-saw-mumbai');
 });
 
-test('a phone’s line goes to the person who is chosen, and in free play only on demand @prove', async ({
+test('a line joins a phone to its client on hover in free play, and always to the selected payer in UPI @prove', async ({
   page,
 }) => {
   const lines = () => attributes(page, '.map-tether', 'data-to');
@@ -120,7 +122,7 @@ test('a phone’s line goes to the person who is chosen, and in free play only o
   await expect.poll(lines).toEqual(['asha']);
 });
 
-test('the legend opens by keyboard, and axe finds nothing in it or on a parted map @prove', async ({
+test('the legend opens by keyboard, and it and the partitioned map pass axe @prove', async ({
   page,
 }) => {
   const visit = await on.visit(page);
@@ -129,6 +131,6 @@ test('the legend opens by keyboard, and axe finds nothing in it or on a parted m
   await expect.poll(() => refusing(page)).toHaveLength(2);
   await on.button(visit, visit.words.map.legend).press('Enter');
   await expect(page.getByRole('dialog', { name: visit.words.map.legend })).toBeFocused();
-  await withAxe(page);
-  expect(await findings(page)).toEqual([]);
+  await injectAxe(page);
+  expect(await axeViolations(page)).toEqual([]);
 });

@@ -1,8 +1,8 @@
-/** The doors that everybody needs, by mouse, by one thumb and by keys; each panel leads back. */
+/** Tests reaching the main features by mouse, touch and keyboard, and leaving each panel with Back. */
 import type { Page } from '@playwright/test';
-import { en as editor } from '../../src/words/editor/en.ts';
-import { en as lanes } from '../../src/words/lanes/en.ts';
-import { atRest, openRun, runOf } from './run-by-link.ts';
+import { en as editor } from '../../src/i18n/editor/en.ts';
+import { en as lanes } from '../../src/i18n/compare/en.ts';
+import { waitForFreePlay, openRun, runOf } from './run-by-link.ts';
 import { openMenu } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 
@@ -11,12 +11,12 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 const beside = (page: Page) => page.getByRole('region', { name: lanes.title });
 const own = (page: Page) => page.getByRole('dialog', { name: editor.title });
 
-test('side by side is one press away, one’s own system two, and Back leaves both @touch @prove', async ({
+test('Side by side opens in one click and the editor in two, and Back closes each @touch @prove', async ({
   page,
 }) => {
   await page.goto('./');
   await page.getByRole('button', { name: 'Skip' }).first().click();
-  await atRest(page);
+  await waitForFreePlay(page);
   await page.getByRole('button', { name: 'Side by side', exact: true }).click({ timeout: 5000 });
   await expect(beside(page)).toBeVisible();
   await page.goBack();
@@ -33,7 +33,7 @@ test('side by side is one press away, one’s own system two, and Back leaves bo
   await expect(own(page)).toBeVisible();
 });
 
-test('More scrolls only downwards on the smallest phone, and its last row can be reached @prove', async ({
+test('the More menu has no horizontal scroll on a small phone, and its last row is reachable @prove', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 360, height: 640 });
@@ -45,14 +45,14 @@ test('More scrolls only downwards on the smallest phone, and its last row can be
   await expect(menu.getByRole('button').last()).toBeInViewport({ ratio: 1 });
 });
 
-test('the space-time diagram, opened from See why, begins at its top and leads back there @touch @prove', async ({
+test('the space-time diagram opens from See why scrolled to the top, and Back returns to See why @touch @prove', async ({
   page,
 }) => {
   await openRun(page, runOf('ap'), 6_000_000);
   await page.getByRole('button', { name: 'See why' }).first().click();
   await page.getByRole('button', { name: /^Space-time diagram/ }).click();
   const panel = page.getByRole('dialog');
-  // What it was opened for is chosen, and told below the picture.
+  // The violation is preselected and described below the diagram.
   await expect(panel.locator('.st-told .panel-lead')).not.toBeEmpty();
   await expect(panel.locator('.st-told h3, .st-told button').first()).toBeAttached();
   expect(await panel.evaluate((dialog) => dialog.scrollTop)).toBe(0);
@@ -60,9 +60,11 @@ test('the space-time diagram, opened from See why, begins at its top and leads b
   await expect(panel).toHaveAccessibleName('See why');
 });
 
-test('a file that is refused says why where it is seen @prove', async ({ page }) => {
+test('the editor’s error for a rejected file is visible without scrolling @prove', async ({
+  page,
+}) => {
   await page.goto('./?embed');
-  await atRest(page);
+  await waitForFreePlay(page);
   await page.getByRole('button', { name: 'More' }).click();
   await page.getByRole('button', { name: /^Own system/ }).click();
   const file = { name: 'absurd.json', mimeType: 'application/json', buffer: Buffer.from('{"x":1') };

@@ -1,10 +1,10 @@
-/** A phone of 360x640: nothing of it is empty, cut off or without a name; and the other end, a room. */
+/** Tests the layout on a 360x640 phone, and at the other extreme in presenter view. */
 import type { Locator, Page } from '@playwright/test';
-import { en as hands } from '../../src/words/hands/en.ts';
-import { placeName, shortPlaceName } from '../../src/words/names.ts';
-import { LANGUAGES } from '../../src/words/load.ts';
+import { en as hands } from '../../src/i18n/faults/en.ts';
+import { placeName, shortPlaceName } from '../../src/i18n/names.ts';
+import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
 import { availability, consistency } from './steps/dashboard.ts';
-import { hurryTo } from './steps/hurry.ts';
+import { fastForwardTo } from './steps/fast-forward.ts';
 import { CATALOGUES } from './steps/languages.ts';
 import * as on from './steps/page.ts';
 import type { Visit } from './steps/page.ts';
@@ -24,7 +24,7 @@ async function boxOf(part: Locator) {
 
 const sign = (page: Page, host: string): Locator => page.locator(`.map-sign[data-host="${host}"]`);
 
-/** On its board, where a finger aims; the sign's own box holds its stem as well. */
+/** Taps the board of a host's value label; the label's own bounding box also includes its stem. */
 async function tap(page: Page, host: string): Promise<void> {
   const { left, right, top, bottom } = await boxOf(sign(page, host).locator('.map-flap'));
   await page.touchscreen.tap((left + right) / 2, (top + bottom) / 2);
@@ -38,14 +38,14 @@ async function cutFree(page: Page): Promise<Visit> {
   return visit;
 }
 
-test.describe('360x640, with a finger', () => {
+test.describe('on a 360x640 touch screen', () => {
   test.use({
     viewport: { width: 360, height: 640 },
     hasTouch: true,
     contextOptions: { reducedMotion: 'reduce' },
   });
 
-  test('a menu lies on the map, whole, and Esc or a tap beside it closes it @prove', async ({
+  test('a fault menu fits within the map, and Escape or a tap outside closes it @prove', async ({
     page,
   }) => {
     await cutFree(page);
@@ -69,16 +69,20 @@ test.describe('360x640, with a finger', () => {
     await expect(menu).toHaveCount(0);
   });
 
-  test('from the tap on the verdict says how the answers stand @prove', async ({ page }) => {
+  test('the opening shows the verdict once the user has made a payment @prove', async ({
+    page,
+  }) => {
     const visit = await on.visit(page);
-    await hurryTo(page, 'ask');
+    await fastForwardTo(page, 'ask');
     await page.keyboard.press('Enter');
     await expect(page.locator('main.stage')).toHaveAttribute('data-beat', 'refused');
     await expect(on.verdict(visit)).toBeVisible();
     await expect(on.verdict(visit)).toContainText(words.verdict.checked({ answers: 2 }));
   });
 
-  test('a refusal names who refused, and each figure its side @prove', async ({ page }) => {
+  test('a rejected payment names the replica, and each availability figure names its side @prove', async ({
+    page,
+  }) => {
     const visit = await cutFree(page);
     await expect(async () => {
       await on.payButton(visit, 'asha', 400).click();
@@ -89,17 +93,17 @@ test.describe('360x640, with a finger', () => {
       await expect(name).toBeVisible();
       expect((await boxOf(name)).right).toBeLessThan(360);
     }
-    // The row has no room for the name, which is one tap away.
+    // The row is too narrow for the site's full name; a tap reveals it.
     await on.ticket(visit, 'asha').getByRole('button').tap();
     await expect(
       on.panel(visit).getByText(placeName(words, 'nariman-point')).first(),
     ).toBeVisible();
     await page.keyboard.press('Escape');
-    // All of the page is on the screen.
+    // The whole page fits on screen.
     expect((await boxOf(page.locator('.bar'))).bottom).toBeLessThanOrEqual(640);
   });
 
-  test('the map has room, and keeps its place whatever is told below it @prove', async ({
+  test('the map is at least 260 px tall and does not move when the text below it changes @prove', async ({
     page,
   }) => {
     const visit = await on.visit(page);
@@ -116,7 +120,7 @@ test.describe('360x640, with a finger', () => {
     expect(await boxOf(map)).toEqual(atRest);
     await page.keyboard.press('m');
     await expect(consistency(visit)).toHaveAttribute('data-grade', 'good');
-    // The side that refused says that it answers now; the low map has no room for the same of the north.
+    // Only the south's label shows its new status; the map is too short to show the north's as well.
     await expect(on.chip(visit, 'south')).toContainText(words.map.statementsBrief['answers-alone']);
     await expect(on.chip(visit, 'north')).toBeVisible();
     expect(await boxOf(map)).toEqual(atRest);
@@ -134,7 +138,9 @@ test.describe('360x640, with a finger', () => {
     }
   });
 
-  test('the bar’s tools show their names, and each icon has one @prove', async ({ page }) => {
+  test('the bar’s main buttons show text labels, and its icon buttons have accessible names @prove', async ({
+    page,
+  }) => {
     const visit = await on.visit(page);
     await on.skip(visit);
     const { bar } = words;
@@ -148,12 +154,12 @@ test.describe('360x640, with a finger', () => {
     }
   });
 
-  for (const { id, name } of LANGUAGES) {
+  for (const { id, name } of LANGUAGE_CHOICES) {
     test(`controls measure 44 px on the first screen and 24 px on the compact phones: ${name} @prove`, async ({
       page,
     }) => {
       const visit = await on.visit(page, id);
-      /** All at one moment: the page's own take the place of the first still's. */
+      /** Measure all controls in one evaluation, because the app replaces the static first frame's controls. */
       const expectRoom = async (pressed: Locator, least: number): Promise<void> => {
         await expect(pressed.first()).toBeVisible();
         const sides = await pressed.evaluateAll((all) =>
@@ -176,7 +182,7 @@ test.describe('360x640, with a finger', () => {
     });
   }
 
-  test('whose phone it is can be chosen by a thumb, clear of the balance @prove', async ({
+  test('the selector for a phone’s client is large enough to tap and does not overlap the balance @prove', async ({
     page,
   }) => {
     const visit = await on.visit(page);
@@ -194,23 +200,21 @@ test.describe('360x640, with a finger', () => {
     await expect(page.getByRole('region', { name: /^Divya/ })).toBeVisible();
   });
 
-  test('a sentence lies over nothing that is pressed, and goes by itself @prove', async ({
-    page,
-  }) => {
+  test('a toast covers no value label, and disappears by itself @prove', async ({ page }) => {
     const visit = await cutFree(page);
     await on.button(visit, words.bar.undo).click();
-    const said = page.locator('.toast').filter({ hasText: UNDONE });
-    await expect(said).toBeVisible();
-    const { bottom } = await boxOf(said);
+    const toast = page.locator('.toast').filter({ hasText: UNDONE });
+    await expect(toast).toBeVisible();
+    const { bottom } = await boxOf(toast);
     expect(bottom).toBeLessThan((await boxOf(page.locator('.map-stage'))).top + 24);
     for (const sign of await page.locator('.map-flap').all()) {
       expect(bottom).toBeLessThan((await boxOf(sign)).top);
     }
     await on.button(visit, words.buttons.dismiss).click();
-    await expect(said).toHaveCount(0);
-    // A pointer on it would keep it.
+    await expect(toast).toHaveCount(0);
+    // Move the pointer away: hovering keeps a toast open.
     await page.mouse.move(180, 300);
-    // What can be taken back in the bar as well goes by itself.
+    // A toast whose Undo is also in the bar disappears by itself.
     await on.cable(visit, 'airoli', false).focus();
     await page.keyboard.press('Enter');
     await page.keyboard.press('Enter');
@@ -220,32 +224,30 @@ test.describe('360x640, with a finger', () => {
   });
 });
 
-test('shown to a room all that is read is larger, and still has its place @prove', async ({
-  page,
-}) => {
+test('presenter view enlarges the text without causing overflow @prove', async ({ page }) => {
   await stayWindowed(page);
   const visit = await on.visit(page);
-  await hurryTo(page, 'end');
+  await fastForwardTo(page, 'end');
   const sizeOf = (part: Locator): Promise<number> =>
     part.evaluate((one) => Number.parseFloat(getComputedStyle(one).fontSize));
   const board = page.locator('.map-board-name').first();
   const before = [await sizeOf(on.caption({ page })), await sizeOf(board)];
   await page.getByRole('button', { name: words.doors.room, exact: true }).click();
   await expect(page.locator('html[data-room]')).toHaveCount(1);
-  await hurryTo(page, 'refused');
+  await fastForwardTo(page, 'refused');
   await expect(page.locator('.map-counter')).toBeVisible();
   await expect.poll(() => sizeOf(on.caption({ page }))).toBeGreaterThan(before[0]! * 1.15);
   expect(await smallText(page)).toEqual([]);
   await on.skip(visit);
   await page.keyboard.press('1');
   await expect(on.chip({ page }, 'south')).toBeVisible();
-  // The map gives room away: its signs keep their size at least.
+  // The map shrinks in presenter view, but its value labels must not.
   expect(await sizeOf(board)).toBeGreaterThanOrEqual(before[1]!);
   expect(await smallText(page)).toEqual([]);
   const side = page.locator('.side');
   const over = () => side.evaluate((all) => all.scrollHeight - all.clientHeight);
   expect(await over()).toBeLessThan(2);
-  // In a panel, too, titles are larger than text, and text than small print.
+  // Panels keep their type hierarchy: heading > body > small print.
   await on.button({ page }, words.bar.more).click();
   const more = on.panel({ page });
   const row = more.locator('.panel-row').first();
@@ -257,12 +259,12 @@ test('shown to a room all that is read is larger, and still has its place @prove
   expect(title).toBeGreaterThan(text);
   expect(text).toBeGreaterThan(print);
   await page.keyboard.press('Escape');
-  // A higher wall gives the map more than half.
+  // On a taller screen the map takes more than half of the width.
   await page.setViewportSize({ width: 1440, height: 900 });
   const map = await boxOf(page.locator('.map-stage'));
   expect(map.right - map.left).toBeGreaterThan(720);
   await expect.poll(over).toBeLessThan(2);
-  // As most projectors have it.
+  // The most common projector resolution.
   await page.setViewportSize({ width: 1920, height: 1080 });
   await expect.poll(over).toBeLessThan(2);
   expect(await smallText(page)).toEqual([]);

@@ -1,18 +1,18 @@
-/** The header's destinations: how far away they are, their addresses and titles, and the browser's Back. */
+/** Tests header navigation: reachability, URLs, document titles, and the browser's Back button. */
 import type { Page } from '@playwright/test';
-import { en as share } from '../../src/words/share/en.ts';
+import { en as share } from '../../src/i18n/share/en.ts';
 import { text as trains } from '../../src/engine/systems/trains/text/en.ts';
 import { text as trainsHiLatn } from '../../src/engine/systems/trains/text/hi-latn.ts';
 import { text as trainsHi } from '../../src/engine/systems/trains/text/hi.ts';
-import { en as gallery } from '../../src/words/gallery/en.ts';
-import type { WordsLanguage } from '../../src/words/load.ts';
-import { atRest, fragmentOf, runOf, shared } from './run-by-link.ts';
-import { CATALOGUES, speak } from './steps/languages.ts';
+import { en as gallery } from '../../src/i18n/gallery/en.ts';
+import type { Language } from '../../src/i18n/load.ts';
+import { waitForFreePlay, fragmentOf, runOf, readShareLink } from './run-by-link.ts';
+import { CATALOGUES, presetLanguage } from './steps/languages.ts';
 import * as on from './steps/page.ts';
 import { serveUnderSubPath } from './steps/plain-host.ts';
 import { expect, test } from './steps/test.ts';
 
-const { navigation: says, ...words } = CATALOGUES.en;
+const { navigation: nav, ...words } = CATALOGUES.en;
 const TRAINS = { en: trains, 'hi-Latn': trainsHiLatn, hi: trainsHi };
 
 const go = (page: Page, name: string): Promise<void> => on.destination({ page }, name).click();
@@ -21,10 +21,10 @@ const titled = (page: Page, ...parts: string[]): Promise<void> =>
 const sign = (page: Page, host: string) => page.locator(`.map-sign[data-host="${host}"]`).first();
 const startLesson = (page: Page): Promise<void> =>
   on.panel({ page }).locator('.panel-row').first().click();
-const openTrains = (page: Page, language: WordsLanguage = 'en'): Promise<void> =>
+const openTrains = (page: Page, language: Language = 'en'): Promise<void> =>
   on.rowOf({ page }, TRAINS[language].name).click();
 
-/** Holds requests back until it is resolved. */
+/** Returns a promise and its resolver, for delaying network requests. */
 function gate() {
   const resolvers: (() => void)[] = [];
   const promise = new Promise<void>((resolve) => resolvers.push(resolve));
@@ -37,10 +37,10 @@ for (const [language, width, height] of [
   ['hi-Latn', 360, 640],
 ] as const) {
   const { navigation: names, bar, buttons } = CATALOGUES[language];
-  /** Each is reached from the playground, but for the opening. */
+  /** How to reach each screen. All but the opening start from the playground. */
   const places: Readonly<Record<string, (page: Page) => Promise<void>>> = {
     'the opening': (page) => expect(on.button({ page }, buttons.skip)).toBeVisible(),
-    'the playground': atRest,
+    'the playground': waitForFreePlay,
     'the gallery': (page) => go(page, names.systems),
     Learn: (page) => go(page, names.learn),
     'a lesson': async (page) => {
@@ -66,7 +66,7 @@ for (const [language, width, height] of [
       page,
     }) => {
       await page.setViewportSize({ width, height });
-      await speak(page, language, place !== 'the opening');
+      await presetLanguage(page, language, place !== 'the opening');
       await page.goto('./');
       await reach(page);
       await expect(page).not.toHaveTitle(words.app.name);
@@ -82,7 +82,7 @@ for (const [language, width, height] of [
         await page.goBack();
         await expect(page).toHaveTitle(before);
       }
-      // The header's link where there is one, else the switch on the map.
+      // Use the header's link if there is one, otherwise the switch on the map.
       const india = on.destination({ page }, names.india).first();
       await expect(india).toBeInViewport({ ratio: 1 });
       await india.click();
@@ -98,12 +98,12 @@ test('each destination survives a reload, and Back and Forward go one step, unde
 }) => {
   const { server, url } = await serveUnderSubPath();
   const stops: readonly (readonly [() => Promise<unknown>, ...title: string[]])[] = [
-    [() => page.goto(`${url}?playground`), says.mumbai, says.playground],
-    [() => go(page, says.india), says.india, says.playground],
-    [() => go(page, says.learn), says.learn],
-    [() => go(page, says.systems), says.systems],
-    [() => openTrains(page), TRAINS.en.name, says.systems],
-    [() => go(page, says.playground), says.mumbai, says.playground],
+    [() => page.goto(`${url}?playground`), nav.mumbai, nav.playground],
+    [() => go(page, nav.india), nav.india, nav.playground],
+    [() => go(page, nav.learn), nav.learn],
+    [() => go(page, nav.systems), nav.systems],
+    [() => openTrains(page), TRAINS.en.name, nav.systems],
+    [() => go(page, nav.playground), nav.mumbai, nav.playground],
   ];
   try {
     for (const [reach, ...title] of stops) {
@@ -111,7 +111,7 @@ test('each destination survives a reload, and Back and Forward go one step, unde
       await titled(page, ...title);
       await expect(page).toHaveURL(/#1\./);
       await page.reload();
-      await atRest(page);
+      await waitForFreePlay(page);
       await titled(page, ...title);
       expect(page.url().startsWith(url)).toBe(true);
     }
@@ -129,25 +129,25 @@ test('each destination survives a reload, and Back and Forward go one step, unde
   }
 });
 
-test('Back leads from a system to the gallery, and from India to the opening that was left', async ({
+test('Back returns from a system to the gallery, and from India to the opening', async ({
   page,
 }) => {
   await page.goto('./');
   await expect(on.button({ page }, words.buttons.skip)).toBeVisible();
-  await go(page, says.india);
+  await go(page, nav.india);
   await expect(sign(page, 'delhi')).toBeVisible();
-  await go(page, says.systems);
+  await go(page, nav.systems);
   await openTrains(page);
   await expect(on.button({ page }, gallery.ofSystem(trains))).toBeVisible();
   await page.goBack();
-  await expect(page.getByRole('dialog', { name: says.systems })).toBeVisible();
+  await expect(page.getByRole('dialog', { name: nav.systems })).toBeVisible();
   await page.goBack();
   await expect(sign(page, 'delhi')).toBeVisible();
   await page.goBack();
   await expect(on.button({ page }, words.buttons.skip)).toBeVisible();
 });
 
-test('Back in a lesson leads to its previous step, also after a reload, and then to Learn', async ({
+test('Back in a lesson goes to the previous step, even after a reload, and finally to Learn', async ({
   page,
 }) => {
   await page.goto('./?learn');
@@ -166,34 +166,34 @@ test('Back in a lesson leads to its previous step, also after a reload, and then
   await page.goBack();
   await expect(page.locator('.lesson-caption')).toHaveText(first!);
   await page.goBack();
-  await expect(page.getByRole('dialog', { name: says.learn })).toBeVisible();
+  await expect(page.getByRole('dialog', { name: nav.learn })).toBeVisible();
   await expect(page.locator('.lesson')).toHaveCount(0);
 });
 
-test('the switch on the map takes the mode and the traffic along, and Back brings the cut back', async ({
+test('switching maps keeps the mode and traffic, and Back restores the previous run’s interventions', async ({
   page,
 }) => {
   const settings = [{ path: 'crowd.size', value: 200 }];
   await page.goto(`./#${fragmentOf(runOf('ap', { settings }), 3_000_000)}`);
-  await atRest(page);
-  await on.destination({ page }, says.india).press('Enter');
+  await waitForFreePlay(page);
+  await on.destination({ page }, nav.india).press('Enter');
   await expect(sign(page, 'delhi')).toBeVisible();
   const india = { scenario: 'india', mode: 'ap', settings, interventions: [] };
-  expect((await shared(page)).link.run).toMatchObject(india);
+  expect((await readShareLink(page)).link.run).toMatchObject(india);
   await expect.poll(() => page.evaluate(() => history.state.above ?? 0)).toBe(0);
   await page.goBack();
-  await titled(page, says.mumbai, says.playground);
-  expect((await shared(page)).link.run).toEqual(runOf('ap', { settings }));
+  await titled(page, nav.mumbai, nav.playground);
+  expect((await readShareLink(page)).link.run).toEqual(runOf('ap', { settings }));
 });
 
-test('the gallery’s cards have maps and values before any preview runs, and it lists the scripted partitions', async ({
+test('gallery cards show maps and values before any preview runs, and include the scripted partitions', async ({
   page,
 }) => {
   await page.goto('./?playground');
-  await atRest(page);
-  // From here on no worker answers, so no preview ever shows.
+  await waitForFreePlay(page);
+  // Silence all workers, so that no preview ever runs.
   await page.evaluate(() => (Worker.prototype.postMessage = () => undefined));
-  await go(page, says.systems);
+  await go(page, nav.systems);
   const cards = page.locator('.gallery-card');
   await expect(cards.first()).toBeVisible();
   const values = await cards.evaluateAll((all) =>
@@ -202,13 +202,13 @@ test('the gallery’s cards have maps and values before any preview runs, and it
   expect(Math.min(...values)).toBeGreaterThanOrEqual(3);
   await page.reload();
   for (const name of ['mumbai-island-cut', 'india-dc-cut']) {
-    await go(page, says.systems);
+    await go(page, nav.systems);
     await on.rowOf({ page }, gallery.scenarios[name]!.name).click();
-    await titled(page, gallery.scenarios[name]!.name, says.systems);
+    await titled(page, gallery.scenarios[name]!.name, nav.systems);
   }
 });
 
-test('opening More leaves the timeline where it is', async ({ page }) => {
+test('opening More does not move the timeline', async ({ page }) => {
   await page.goto('./?playground');
   const line = page.locator('.time-edge');
   await expect(line).toBeVisible();
@@ -222,14 +222,14 @@ for (const [width, height] of [
   [1280, 720],
   [360, 640],
 ] as const) {
-  test(`a link’s banner neither moves nor covers the map and the caption at ${width} px`, async ({
+  test(`the shared-link banner neither moves nor covers the map and caption at ${width} px`, async ({
     page,
   }) => {
     await page.setViewportSize({ width, height });
     await page.goto(`./#${fragmentOf(runOf('ap'), 6_000_000, { title: 'Two answers' })}`);
     const banner = page.locator('.lent-sent');
     await expect(banner).toContainText(share.lent.play);
-    await atRest(page);
+    await waitForFreePlay(page);
     const boxes = () =>
       Promise.all([page.locator('.map'), on.caption({ page })].map((one) => one.boundingBox()));
     const before = await boxes();
@@ -244,7 +244,7 @@ for (const [width, height] of [
 test.describe('a browser set to Hindi', () => {
   test.use({ locale: 'hi-IN' });
 
-  test('shows no English before the script is there, and then Hindi', async ({ page }) => {
+  test('shows no English text before the script loads, then shows Hindi', async ({ page }) => {
     const held = gate();
     await page.route(/assets\/.*\.js$/, (route) => held.promise.then(() => route.continue()));
     await page.goto('./', { waitUntil: 'commit' });
@@ -262,19 +262,19 @@ test.describe('a browser set to Hindi', () => {
     await expect(on.button({ page }, CATALOGUES.hi.buttons.skip)).toBeVisible();
   });
 
-  test('keeps a language that was chosen', async ({ page }) => {
+  test('keeps an explicitly chosen language after a reload', async ({ page }) => {
     await page.goto('./?playground');
     await on.chooseLanguage({ page }, 'en');
-    await titled(page, says.mumbai, says.playground);
+    await titled(page, nav.mumbai, nav.playground);
     await page.reload();
-    await atRest(page);
+    await waitForFreePlay(page);
     await expect(page.locator('html')).toHaveAttribute('lang', 'en');
-    await titled(page, says.mumbai, says.playground);
+    await titled(page, nav.mumbai, nav.playground);
   });
 });
 
 for (const late of ['attach-keys', 'workshop']) {
-  test(`an embedded page obeys a key that was pressed before ${late} had come`, async ({
+  test(`an embedded page handles a key pressed before the ${late} chunk has loaded`, async ({
     page,
   }) => {
     const held = gate();
@@ -292,6 +292,6 @@ for (const late of ['attach-keys', 'workshop']) {
     await page.keyboard.press('1');
     held.resolve();
     await expect(on.chip({ page }, 'south')).toBeVisible();
-    await expect(page.getByRole('link', { name: says.systems })).toHaveCount(0);
+    await expect(page.getByRole('link', { name: nav.systems })).toHaveCount(0);
   });
 }

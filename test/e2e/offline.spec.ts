@@ -1,7 +1,7 @@
-/** After one visit the page works without a network: its server is really gone. */
+/** Checks that the page works offline after one visit, by really stopping its server. */
 import { fileURLToPath } from 'node:url';
 import { preview } from 'vite';
-import { hi } from '../../src/words/hi.ts';
+import { hi } from '../../src/i18n/hi.ts';
 import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 
@@ -9,7 +9,7 @@ const root = fileURLToPath(new URL('../../', import.meta.url));
 
 test.use({ serviceWorkers: 'allow' });
 
-/** The built page on a server that can be switched off. */
+/** Serves the built page on a server that the test can stop. */
 async function served(): Promise<{ address: string; close: () => Promise<void> }> {
   const server = await preview({
     root,
@@ -19,28 +19,32 @@ async function served(): Promise<{ address: string; close: () => Promise<void> }
   return { address: server.resolvedUrls?.local[0] ?? '', close: () => server.close() };
 }
 
-test('the second visit needs no network, whatever is opened', async ({ page }) => {
+test('a second visit works offline, including lazy-loaded modes and languages', async ({
+  page,
+}) => {
   const { address, close } = await served();
   const visit = await on.visit(page, 'en', address);
   const { words } = visit;
   await on.button(visit, words.buttons.skip).click();
-  // It is ready once it has kept every file.
+  // The service worker is ready once it has cached every file.
   await page.evaluate(() => navigator.serviceWorker.ready);
   await close();
   await expect(page.request.get(address)).rejects.toThrow('ECONNREFUSED');
 
   await page.goto('about:blank');
   await page.goto(address);
-  // Another rule brings the rest of the engine, own systems bring the schema.
-  await on.ruleLabel(visit, 'ap').click();
-  await expect(on.ruleLabel(visit, 'ap').getByRole('radio')).toBeChecked();
+  // Switching mode lazy-loads the rest of the engine.
+  await on.modeRadioLabel(visit, 'ap').click();
+  await expect(on.modeRadioLabel(visit, 'ap').getByRole('radio')).toBeChecked();
   await on.openMenu(visit);
   await page.getByRole('button', { name: 'हिन्दी', exact: true }).click();
   await expect(page.locator('html')).toHaveAttribute('lang', 'hi');
   await expect(on.button(visit, hi.bar.share)).toBeAttached();
 });
 
-test('nor does that of somebody who only watched the first time @prove', async ({ page }) => {
+test('a second visit works offline even if the first had no interaction @prove', async ({
+  page,
+}) => {
   const { address, close } = await served();
   const visit = await on.visit(page, 'en', address);
   await page.evaluate(() => navigator.serviceWorker.ready);

@@ -1,10 +1,10 @@
-/** One message, taken by mouse, finger and keys; and menus that leave in sight what they are about. */
+/** Tests dropping, holding and duplicating a single message, and the placement of map menus. */
 import type { Locator, Page } from '@playwright/test';
 import { createSimulation } from '../../src/engine/index.ts';
-import { rows } from '../../src/ui/panels/break/rows.ts';
-import { en as hands } from '../../src/words/hands/en.ts';
-import { en as words } from '../../src/words/en.ts';
-import { expectHash, openRun, pay, runOf, shared } from './run-by-link.ts';
+import { rows } from '../../src/ui/panels/faults/rows.ts';
+import { en as hands } from '../../src/i18n/faults/en.ts';
+import { en as words } from '../../src/i18n/en.ts';
+import { expectHash, openRun, pay, runOf, readShareLink } from './run-by-link.ts';
 import { expect, test } from './steps/test.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
@@ -12,17 +12,17 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 const PAID_AT = 1_000_001;
 const { message } = hands;
 
-/** Asha has paid, and her request is on its way from her copy to the leader. */
+/** Opens a run in which Asha's payment is in flight from her replica to the leader. */
 async function paying(page: Page): Promise<void> {
   const run = runOf('cp', { interventions: [pay(PAID_AT, 'asha', 400)] });
   await openRun(page, run, PAID_AT + 12_000);
 }
 
-/** What is told of the run on screen is so in Node as well. */
-async function expectReplay(page: Page, deeds: readonly string[]): Promise<void> {
-  const { fragment, link } = await shared(page);
+/** Asserts that the shared link has these message interventions and replays identically in Node and the page. */
+async function expectReplay(page: Page, actions: readonly string[]): Promise<void> {
+  const { fragment, link } = await readShareLink(page);
   const acts = link.run.interventions.flatMap((act) => (act.kind === 'message' ? [act.deed] : []));
-  expect(acts).toEqual(deeds);
+  expect(acts).toEqual(actions);
   const again = createSimulation(link.run);
   again.runUntil(link.playhead);
   expect(again.prefixHash()).toBe(link.prefixHash);
@@ -34,7 +34,7 @@ async function expectReplay(page: Page, deeds: readonly string[]): Promise<void>
 const inMenu = (page: Page, name: string): Locator =>
   page.getByRole('group', { name: /^Asha’s request/ }).getByRole('button', { name });
 
-/** The hero of the map: the largest of its messages belongs to the payment. */
+/** Locates the highlighted in-flight message, which belongs to the payment. */
 async function spot(page: Page): Promise<Locator> {
   const spots = page.locator('[data-message]');
   await expect(spots.first()).toBeAttached();
@@ -43,11 +43,11 @@ async function spot(page: Page): Promise<Locator> {
 
 for (const way of ['mouse', 'finger'] as const) {
   const tag = way === 'mouse' ? ' @prove' : ' @touch-only @prove';
-  test(`a press on a message by ${way}: dropped, taken back, held, doubled${tag}`, async ({
+  test(`a message on the map can be dropped (and undone), duplicated and held by ${way}${tag}`, async ({
     page,
   }) => {
     await paying(page);
-    // A notice keeps clear of signs, but may lie over a message, and on a phone over the header.
+    // A toast avoids value labels, but may cover a message or, on a phone, the header.
     const dismiss = async (): Promise<void> => {
       const close = page.locator('.toast').getByRole('button', { name: words.buttons.dismiss });
       if (await close.isVisible()) await (way === 'mouse' ? close.click() : close.tap());
@@ -79,7 +79,9 @@ for (const way of ['mouse', 'finger'] as const) {
   });
 }
 
-test('by keys alone, from the list of what is on its way @prove', async ({ page }) => {
+test('messages can be dropped, duplicated and held by keyboard from the in-flight list @prove', async ({
+  page,
+}) => {
   await paying(page);
   const enter = async (target: Locator): Promise<void> => {
     await target.focus();
@@ -91,21 +93,21 @@ test('by keys alone, from the list of what is on its way @prove', async ({ page 
   await enter(dialog.getByRole('button', { name: hands.parts.message, exact: true }));
   const list = dialog.getByRole('group', { name: message.list });
   await expect(list.getByRole('radio').first()).toBeChecked();
-  for (const [deed, done] of [
+  for (const [label, done] of [
     [message.drop, 'Dropped'],
     [message.double, 'Duplicated'],
     [message.hold, 'Held back'],
   ] as const) {
     await list.getByRole('radio').first().focus();
     await page.keyboard.press('Space');
-    await enter(dialog.getByRole('button', { name: deed, exact: true }));
+    await enter(dialog.getByRole('button', { name: label, exact: true }));
     await expect(page.locator('.toast')).toContainText(done);
     await expect(list.getByRole('radio', { checked: true })).toHaveCount(0);
   }
   await expectReplay(page, ['drop', 'double', 'hold']);
 });
 
-test('beside other systems: all are touched, and one without such a message says so @prove', async ({
+test('side by side, dropping a message applies to all systems, and one without that message says so @prove', async ({
   page,
 }) => {
   await paying(page);
@@ -125,7 +127,7 @@ for (const [width, height] of [
   [390, 844],
   [360, 640],
 ] as const) {
-  test(`at ${width}x${height} a copy's menu covers no copy it is about @prove`, async ({
+  test(`at ${width}x${height} a replica’s menu does not cover that replica’s value label @prove`, async ({
     page,
   }) => {
     await page.setViewportSize({ width, height });

@@ -1,13 +1,13 @@
-/** The opening act on the built app: by mouse, touch and keys at its own pace, and hop by hop. */
+/** Plays the opening in the built app by mouse, touch and keyboard, animated and with reduced motion. */
 import type { Page } from '@playwright/test';
 import { mumbai, MUMBAI_CUTS } from '../../src/engine/scenario/library/mumbai.ts';
 import { OPENING_LEADER } from '../../src/store/run/first-run.ts';
-import { en } from '../../src/words/en.ts';
-import { hiLatn } from '../../src/words/hi-latn.ts';
-import { LANGUAGES } from '../../src/words/load.ts';
+import { en } from '../../src/i18n/en.ts';
+import { hiLatn } from '../../src/i18n/hi-latn.ts';
+import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
 import { dashboard } from './steps/dashboard.ts';
 import { playOpening } from './steps/opening-act.ts';
-import type { Hands } from './steps/opening-act.ts';
+import type { OpeningActions } from './steps/opening-act.ts';
 import { CATALOGUES } from './steps/languages.ts';
 import * as on from './steps/page.ts';
 import type { Visit } from './steps/page.ts';
@@ -15,21 +15,21 @@ import { draw, expectInsideMap, finger, lineAcross, mouse } from './steps/stroke
 import { expect, test } from './steps/test.ts';
 
 const ISLAND = MUMBAI_CUTS[0]!.fibres;
-/** `prove` sees every way in every language; else each language is seen by one of the ways. */
+/** With PROVE=1, test every input method in every language; otherwise a subset. */
 const EVERY = Boolean(process.env['PROVE']);
 
-/** A mouse: the stroke, Asha's own button, the rule itself, then the bar's button. */
-const byMouse = (visit: Visit): Hands => ({
+/** Plays the opening by mouse: a stroke, Asha's Pay button, the mode selector, then the bar's button. */
+const byMouse = (visit: Visit): OpeningActions => ({
   cut: async () => draw(mouse(visit.page), await lineAcross(visit.page, ISLAND)),
   pay: () => on.payButton(visit, 'asha', 400).click(),
-  rule: () => on.ruleLabel(visit, 'ap').click(),
+  rule: () => on.modeRadioLabel(visit, 'ap').click(),
   repair: () => on.button(visit, visit.words.buttons.repairCables).click(),
   end: () => on.button(visit, visit.words.buttons.next).click(),
   next: null,
 });
 
-/** A thumb: the stroke, then the bar's one button. */
-const byTouch = (visit: Visit): Hands => {
+/** Plays the opening by touch: a stroke, then only the bar's button. */
+const byTouch = (visit: Visit): OpeningActions => {
   const { page, words } = visit;
   const bar = page.locator('footer');
   const tap = (name: string) => bar.getByRole('button', { name, exact: true }).tap();
@@ -47,23 +47,23 @@ const byTouch = (visit: Visit): Hands => {
   };
 };
 
-const byKeyboard = ({ page }: Visit): Hands => {
+const byKeyboard = ({ page }: Visit): OpeningActions => {
   const enter = () => page.keyboard.press('Enter');
   return { cut: enter, pay: enter, rule: enter, repair: enter, end: enter, next: null };
 };
 
-/** As written in the words: the page keeps an amount on one line with what is before it. */
+/** Replaces the non-breaking spaces that the page puts before amounts, to compare with the catalogue. */
 const plain = (text: string): string => text.replaceAll('\u00a0', ' ');
 
-/** With reduced motion nothing moves by itself: `Next` is the button of every beat that asks nothing. */
-const hopByHop = (visit: Visit, hands: Hands): Hands => ({
-  ...hands,
+/** Adds pressing Next: with reduced motion, the opening never advances by itself. */
+const hopByHop = (visit: Visit, actions: OpeningActions): OpeningActions => ({
+  ...actions,
   next: async (unless) => {
     const next = on.button(visit, visit.words.buttons.next);
     const said = await on.caption(visit).innerText();
     if (unless !== null && plain(said).includes(unless)) return;
     if (!(await next.isVisible())) return;
-    // The beat may move on between the look and the press: a press that comes too late is swallowed.
+    // The step may advance between the check and the click, so swallow a click that comes too late.
     const guard = await visit.page.evaluateHandle((sentence) => {
       const controller = new AbortController();
       const swallow = (event: Event): void => {
@@ -78,43 +78,47 @@ const hopByHop = (visit: Visit, hands: Hands): Hands => ({
   },
 });
 
-test.describe('at its own pace', () => {
-  test('by mouse: its gestures, and the end card when it is asked for @prove', async ({ page }) => {
+test.describe('the opening, animated', () => {
+  test('plays to the end card by mouse @prove', async ({ page }) => {
     const visit = await on.visit(page);
     await playOpening(visit, byMouse(visit));
   });
 
-  test('by touch, with one thumb, in Hinglish @touch-only @prove', async ({ page }) => {
+  test('plays to the end card by touch, in Hinglish @touch-only @prove', async ({ page }) => {
     const visit = await on.visit(page, 'hi-Latn');
     await playOpening(visit, byTouch(visit));
   });
 
-  // Hop by hop the same keys are pressed in every run of the tests.
+  // Only with PROVE=1: the reduced-motion tests below press the same keys.
   if (EVERY)
-    test('by keyboard, in Hindi: Enter is the button of every beat', async ({ page }) => {
+    test('plays to the end card with the Enter key alone, in Hindi', async ({ page }) => {
       const visit = await on.visit(page, 'hi');
-      // The chip that was pressed would keep Enter to itself.
+      // Blur the language button, which would otherwise consume Enter.
       await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
       await playOpening(visit, byKeyboard(visit));
     });
 });
 
-for (const { id, name } of LANGUAGES) {
+for (const { id, name } of LANGUAGE_CHOICES) {
   if (EVERY)
-    test(`hop by hop with a mouse: ${name}`, async ({ page }) => {
+    test(`with reduced motion, the opening plays to its end by mouse: ${name}`, async ({
+      page,
+    }) => {
       await page.emulateMedia({ reducedMotion: 'reduce' });
       const visit = await on.visit(page, id);
       await playOpening(visit, hopByHop(visit, byMouse(visit)));
     });
 
   if (EVERY || id === 'hi-Latn')
-    test(`hop by hop with keys: ${name} @prove`, async ({ page }) => {
+    test(`with reduced motion, the opening plays to its end by keyboard: ${name} @prove`, async ({
+      page,
+    }) => {
       await page.emulateMedia({ reducedMotion: 'reduce' });
       const visit = await on.visit(page, id);
       await page.evaluate(() => (document.activeElement as HTMLElement | null)?.blur());
-      const hands = byKeyboard(visit);
-      // Enter is the button of every beat: the look and the press are one task of the page, so that a
-      // press meant for `Next` never lands on what the next beat asks.
+      const actions = byKeyboard(visit);
+      // Check and press Enter in one browser task, so that a press meant for Next cannot trigger the following
+      // step's action.
       const next = (unless: string | null) =>
         page.evaluate(
           ([label, sentence]) => {
@@ -130,18 +134,22 @@ for (const { id, name } of LANGUAGES) {
           },
           [visit.words.buttons.next, unless] as const,
         );
-      await playOpening(visit, { ...hands, next });
+      await playOpening(visit, { ...actions, next });
     });
 
   if (EVERY || id === 'hi')
-    test(`hop by hop with a thumb: ${name} @touch-only @prove`, async ({ page }) => {
+    test(`with reduced motion, the opening plays to its end by touch: ${name} @touch-only @prove`, async ({
+      page,
+    }) => {
       await page.emulateMedia({ reducedMotion: 'reduce' });
       const visit = await on.visit(page, id);
       await playOpening(visit, hopByHop(visit, byTouch(visit)));
     });
 }
 
-test('hop by hop each press leads to something that is said', async ({ page }) => {
+test('with reduced motion, every press of Next in the opening shows a new caption', async ({
+  page,
+}) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const visit = await on.visit(page);
   const said = async () => plain(await on.caption(visit).innerText());
@@ -153,7 +161,7 @@ test('hop by hop each press leads to something that is said', async ({ page }) =
     await expect.poll(said).not.toBe(before);
   }
   expect(all.join(' ')).toContain('BKC appends Asha’s payment of ₹100 as log entry');
-  // Every message of two operations would be twice as many.
+  // Stepping through every message of the two operations would take twice as many presses.
   expect(all.length).toBeLessThan(13);
 });
 
@@ -161,10 +169,10 @@ for (const viewport of [
   { width: 1280, height: 720 },
   { width: 390, height: 844 },
 ]) {
-  test.describe(`before any script, ${viewport.width} x ${viewport.height}`, () => {
+  test.describe(`without JavaScript, ${viewport.width} x ${viewport.height}`, () => {
     test.use({ viewport, javaScriptEnabled: false });
 
-    test('the first still is there', async ({ page }) => {
+    test('the static first frame shows the map, balances, languages and Skip', async ({ page }) => {
       const visit: Visit = { page, words: en, language: 'en' };
       await page.goto('/');
       await expect(on.caption(visit)).toHaveText(en.opening.hello);
@@ -178,7 +186,8 @@ for (const viewport of [
       for (const person of ['asha', 'ravi'] as const) {
         await expect(on.balance(visit, person, 600)).toBeVisible();
       }
-      for (const { name } of LANGUAGES) await expect(on.earlyLanguage(visit, name)).toBeVisible();
+      for (const { name } of LANGUAGE_CHOICES)
+        await expect(on.earlyLanguage(visit, name)).toBeVisible();
       await expect(on.earlyLanguage(visit, 'English')).toBeChecked();
       await expect(on.earlySkip(visit)).toBeVisible();
       await expect(page.locator('.map-coast').filter({ visible: true })).not.toHaveCount(0);
@@ -186,8 +195,8 @@ for (const viewport of [
   });
 }
 
-test.describe('a press on the first still, before the script', () => {
-  /** The page with its script held back, and how to let it come. */
+test.describe('input on the static first frame, before the script loads', () => {
+  /** Opens the page with its main script delayed until `letScriptCome` is called. */
   async function beforeScript(page: Page): Promise<{ visit: Visit; letScriptCome: () => void }> {
     let letScriptCome = (): void => undefined;
     const gate = new Promise<void>((resolve) => (letScriptCome = resolve));
@@ -199,7 +208,7 @@ test.describe('a press on the first still, before the script', () => {
     return { visit: { page, words: en, language: 'en' }, letScriptCome };
   }
 
-  test('a language is kept and spoken once the script is there @touch', async ({ page }) => {
+  test('a selected language is applied once the script loads @touch', async ({ page }) => {
     const { visit, letScriptCome } = await beforeScript(page);
     await on.earlyLanguage(visit, 'Hinglish').check({ force: true });
     letScriptCome();
@@ -207,7 +216,9 @@ test.describe('a press on the first still, before the script', () => {
     await expect(on.button(visit, 'Hinglish')).toHaveAttribute('aria-pressed', 'true');
   });
 
-  test('whoever chose Hindi here is not greeted in English meanwhile @prove', async ({ page }) => {
+  test('the English caption stays hidden for a user whose saved language is Hindi @prove', async ({
+    page,
+  }) => {
     await page.addInitScript(() =>
       localStorage.setItem('cap-local', JSON.stringify({ language: 'hi', openingSeen: false })),
     );
@@ -218,7 +229,7 @@ test.describe('a press on the first still, before the script', () => {
     await expect(on.caption(visit)).toHaveText(CATALOGUES.hi.opening.hello);
   });
 
-  test('Skip is kept and leads to free play @touch', async ({ page }) => {
+  test('an early Skip leads to free play once the script loads @touch', async ({ page }) => {
     const { visit, letScriptCome } = await beforeScript(page);
     await on.earlySkip(visit).check({ force: true });
     letScriptCome();
@@ -229,7 +240,9 @@ test.describe('a press on the first still, before the script', () => {
 test.describe('the language menu on a phone', () => {
   const open = (page: Page) => page.locator('details[open]');
 
-  test('closes on a choice, on Esc and with a stroke @touch-only @prove', async ({ page }) => {
+  test('closes on a selection, on Escape and on a stroke across the map @touch-only @prove', async ({
+    page,
+  }) => {
     const visit = await on.visit(page);
     await expect(page.locator('.stage')).toHaveAttribute('data-beat', 'cut', { timeout: 40_000 });
     const menu = page.locator('summary');
@@ -249,10 +262,12 @@ test.describe('the language menu on a phone', () => {
   });
 });
 
-test.describe('a phone on its side', () => {
+test.describe('a phone in landscape', () => {
   test.use({ viewport: { width: 640, height: 360 } });
 
-  test('keeps its map beside the rest, and the bar in reach @touch-only', async ({ page }) => {
+  test('keeps the map over 250 px tall with the controls and dashboard in view @touch-only', async ({
+    page,
+  }) => {
     const visit = await on.visit(page);
     const tall = async (part: string): Promise<number> =>
       (await page.locator(part).boundingBox())?.height ?? 0;
@@ -261,7 +276,7 @@ test.describe('a phone on its side', () => {
     await expect.poll(() => tall('.map')).toBeGreaterThan(250);
     await expect(on.button(visit, en.bar.more)).toBeInViewport({ ratio: 1 });
     await expect(on.payButton(visit, 'asha', 400)).toBeInViewport({ ratio: 1 });
-    await expect(on.ruleLabel(visit, 'ap')).toBeInViewport({ ratio: 1 });
+    await expect(on.modeRadioLabel(visit, 'ap')).toBeInViewport({ ratio: 1 });
     await expect(dashboard(visit)).toBeInViewport({ ratio: 0.98 });
   });
 });

@@ -1,10 +1,12 @@
-/** Payments between banks in a real browser: by thumb, by link, and with a crowd. */
-import { en as says } from '../../src/words/flows/en.ts';
+/** Tests inter-bank payments in a browser: one payment by touch, and a run with many clients. */
+import { en as says } from '../../src/i18n/flows/en.ts';
 import { expectHash, openRun, replayed, runOf } from './run-by-link.ts';
-import { findings, withAxe } from './steps/axe.ts';
+import { axeViolations, injectAxe } from './steps/axe.ts';
 import { expect, test } from './steps/test.ts';
 
-test('a payment is followed through both banks, and axe finds nothing @touch', async ({ page }) => {
+test('a payment is shown passing through both banks, and the page passes axe @touch', async ({
+  page,
+}) => {
   await openRun(page, runOf('cp', { scenario: 'upi', interventions: [] }), 3_000_000);
   await page.getByRole('button', { name: 'Meera: Pay Divya ₹300' }).click();
   await expect(page.getByRole('region', { name: /^Meera’s phone/ })).toContainText(
@@ -17,14 +19,14 @@ test('a payment is followed through both banks, and axe finds nothing @touch', a
   await expect(page.getByRole('button', { name: /^Bengaluru bank: ₹/ })).toHaveAccessibleName(
     /₹5,300, Divya’s account/,
   );
-  await withAxe(page);
-  expect(await findings(page)).toEqual([]);
+  await injectAxe(page);
+  expect(await axeViolations(page)).toEqual([]);
   await page.getByRole('button', { name: says.trail.open }).click();
   await expect(page.getByRole('row', { name: /^Mumbai bank: debit ₹300/ })).toContainText('yes');
-  expect(await findings(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
 });
 
-test('the evening has on the page the hash and the Pending that it has in Node @prove', async ({
+test('the upi-evening run has the same hash and pending count in the page as in Node @prove', async ({
   page,
 }) => {
   const run = runOf('cp', { scenario: 'upi-evening', interventions: [] });

@@ -1,30 +1,32 @@
-/** On a host without https, as in many a class room: much of the browser is missing there. */
+/** Tests the page over plain HTTP, common in classrooms, where secure-context APIs are unavailable. */
 import { fileURLToPath } from 'node:url';
 import { preview } from 'vite';
-import { TITLE_MAX } from '../../src/store/files/sharing.ts';
-import { shared } from './run-by-link.ts';
+import { TITLE_MAX } from '../../src/store/persistence/sharing.ts';
+import { readShareLink } from './run-by-link.ts';
 import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 
 const HOST = 'cap-local.test';
 
 test.use({
-  // Addresses of this machine count as secure; one with another name does not.
+  // Loopback addresses count as secure contexts, so map another host name to 127.0.0.1.
   launchOptions: async ({ launchOptions }, give) => {
     const rule = `--host-resolver-rules=MAP ${HOST} 127.0.0.1`;
     await give({ ...launchOptions, args: [...(launchOptions.args ?? []), rule] });
   },
 });
 
-test('a run is played, and its link copied and pasted', async ({ page }) => {
+test('over plain HTTP, a run plays and its link can be copied to the clipboard', async ({
+  page,
+}) => {
   const server = await preview({
     root: fileURLToPath(new URL('../../', import.meta.url)),
     logLevel: 'silent',
     preview: { host: '127.0.0.1', port: 0, strictPort: false, allowedHosts: [HOST] },
   });
   try {
-    const troubles: string[] = [];
-    page.on('pageerror', (error) => troubles.push(String(error)));
+    const errors: string[] = [];
+    page.on('pageerror', (error) => errors.push(String(error)));
     const address = server.resolvedUrls?.local[0]?.replace('127.0.0.1', HOST) ?? '';
     const visit = await on.visit(page, 'en', address);
     const { words } = visit;
@@ -33,7 +35,7 @@ test('a run is played, and its link copied and pasted', async ({ page }) => {
     await page.keyboard.press('1');
     await expect(on.chip(visit, 'south')).toBeVisible();
     await on.button(visit, words.bar.pause).click();
-    const { fragment } = await shared(page);
+    const { fragment } = await readShareLink(page);
     await on.button(visit, words.bar.share).click();
     await on.button(visit, 'Copy the link').click();
     await expect(page.getByText('Copied.', { exact: true })).toBeVisible();
@@ -41,7 +43,7 @@ test('a run is played, and its link copied and pasted', async ({ page }) => {
     await title.focus();
     await page.keyboard.press('ControlOrMeta+V');
     await expect(title).toHaveValue(`${address}#${fragment}`.slice(0, TITLE_MAX));
-    expect(troubles).toEqual([]);
+    expect(errors).toEqual([]);
   } finally {
     await server.close();
   }

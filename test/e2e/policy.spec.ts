@@ -1,4 +1,4 @@
-/** The page's policy holds: what somebody smuggled into it neither runs nor styles, and that is heard. */
+/** Checks that the Content Security Policy blocks and reports injected scripts, styles and requests. */
 import type { Page, Worker } from '@playwright/test';
 import * as on from './steps/page.ts';
 import { serveUnderSubPath } from './steps/plain-host.ts';
@@ -6,8 +6,8 @@ import { expect, unguarded as test, watchPolicy } from './steps/test.ts';
 
 const TEXT_AS_CODE = 'require-trusted-types-for';
 
-/** Each is tried in the page, and must be stopped by this directive. */
-const SMUGGLED: readonly (readonly [directive: string, smuggle: () => void])[] = [
+/** Injection attempts, each with the CSP directive that must block it. */
+const INJECTIONS: readonly (readonly [directive: string, smuggle: () => void])[] = [
   [
     TEXT_AS_CODE,
     () => {
@@ -58,7 +58,7 @@ const SMUGGLED: readonly (readonly [directive: string, smuggle: () => void])[] =
   ],
 ];
 
-test('what is smuggled into the page is stopped, each by its directive', async ({
+test('each injection attempt is blocked by the expected CSP directive', async ({
   context,
   page,
 }) => {
@@ -68,10 +68,10 @@ test('what is smuggled into the page is stopped, each by its directive', async (
   await expect(on.button(visit, visit.words.buttons.cutForMe)).toBeVisible();
   const title = await page.title();
   expect(broken).toEqual([]);
-  for (const [directive, smuggle] of SMUGGLED) {
+  for (const [directive, inject] of INJECTIONS) {
     broken.length = 0;
-    // Most are refused with an exception as well.
-    await page.evaluate(smuggle).catch(() => undefined);
+    // Most blocked attempts also throw.
+    await page.evaluate(inject).catch(() => undefined);
     await expect
       .poll(() => broken.join('\n'))
       .toMatch(new RegExp(`^securitypolicyviolation ${directive} `, 'm'));
@@ -81,19 +81,19 @@ test('what is smuggled into the page is stopped, each by its directive', async (
   expect(await page.evaluate(() => getComputedStyle(document.body).opacity)).toBe('1');
 });
 
-/** The worker that simulates. */
+/** Opens the page and returns its simulation worker. */
 async function engineOf(page: Page, address: string): Promise<Worker> {
   const opened = page.waitForEvent('worker');
   await on.visit(page, 'en', address);
   return opened;
 }
 
-/** What a worker comes to that takes text for code, and that reads a file nobody gave it. */
-const tried = (worker: Worker): Promise<readonly unknown[]> =>
+/** Tries `eval` and `fetch` in a worker, and returns each result or error name. */
+const tryEvalAndFetch = (worker: Worker): Promise<readonly unknown[]> =>
   worker.evaluate(
     () =>
       new Promise<readonly unknown[]>((done) => {
-        // In a task of its own: what a test runs itself may do more.
+        // Use a new task: code run directly by `evaluate` is exempt from parts of the CSP.
         setTimeout(() => {
           const code = (() => {
             try {
@@ -112,22 +112,24 @@ const tried = (worker: Worker): Promise<readonly unknown[]> =>
   );
 const REFUSED = ['EvalError', 'TypeError'];
 
-test('in a worker as served no text becomes code, and no file is read', async ({ page }) => {
-  expect(await tried(await engineOf(page, '/'))).toEqual(REFUSED);
+test('the worker’s CSP blocks eval and fetch', async ({ page }) => {
+  expect(await tryEvalAndFetch(await engineOf(page, '/'))).toEqual(REFUSED);
 });
 
-test.describe('on a host that sends no policy', () => {
+test.describe('on a host that sends no CSP header', () => {
   test.use({ serviceWorkers: 'allow' });
 
-  test('workers have theirs from the second visit on @prove', async ({ page }) => {
+  test('the service worker adds the CSP to workers from the second visit on @prove', async ({
+    page,
+  }) => {
     const { server, url } = await serveUnderSubPath();
     try {
-      expect(await tried(await engineOf(page, url))).toEqual([2, 'read']);
-      // With the first touch the page keeps itself.
+      expect(await tryEvalAndFetch(await engineOf(page, url))).toEqual([2, 'read']);
+      // The first user input registers the service worker.
       await page.keyboard.press('Shift');
       await page.evaluate(() => navigator.serviceWorker.ready);
       await page.goto('about:blank');
-      expect(await tried(await engineOf(page, url))).toEqual(REFUSED);
+      expect(await tryEvalAndFetch(await engineOf(page, url))).toEqual(REFUSED);
     } finally {
       server.closeAllConnections();
       server.close();

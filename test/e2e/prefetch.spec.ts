@@ -1,5 +1,5 @@
-/** The other mode of a crowded run is simulated before it is chosen, by a real worker: it is Node's run. */
-import { en } from '../../src/words/en.ts';
+/** Checks that a real worker prefetches the other mode of a busy run, with the same hash as in Node. */
+import { en } from '../../src/i18n/en.ts';
 import type { ToWorker } from '../../src/worker/run/messages.ts';
 import { expectHash, openRun, replayed, runOf } from './run-by-link.ts';
 import { expect, test } from './steps/test.ts';
@@ -8,12 +8,12 @@ const AT = 15_000_000;
 const crowded = (mode: 'cp' | 'ap') =>
   runOf(mode, { settings: [{ path: 'crowd.size', value: 200 }] });
 
-test('a prefetched mode is shown by the worker that prefetched it, and so is the one before @prove', async ({
+test('switching to a prefetched mode and back reuses each mode’s worker @prove', async ({
   page,
 }) => {
   await page.addInitScript(() => {
     Object.defineProperty(navigator, 'hardwareConcurrency', { value: 2 });
-    /** By worker, the modes that it was given. A standby worker's run has no number of its own. */
+    /** The modes loaded by each worker. The standby worker is ignored: its run has no positive id. */
     const hosted = new Map<Worker, Set<string>>();
     window.Worker = class extends Worker {
       override postMessage(message: ToWorker, transfer?: object): void {

@@ -1,10 +1,10 @@
-/** Runs made by hand in Node, opened in the page by their link, and what the page says of them. */
+/** Helpers that build runs in Node, open them in the page by link, and read back the page's state. */
 import { expect } from '@playwright/test';
 import type { Page } from '@playwright/test';
 import { ENGINE_REVISION, createSimulation } from '../../src/engine/index.ts';
 import type { Intervention, Micros, Mode, Run, Simulation } from '../../src/engine/index.ts';
 import { decodeLink, encodeLink } from '../../src/share/link.ts';
-import type { Link } from '../../src/share/link.ts';
+import type { LinkContent } from '../../src/share/link.ts';
 import { closeBanner } from './steps/open-panel.ts';
 import { openMenu } from './steps/page.ts';
 
@@ -17,8 +17,8 @@ export const pay = (at: Micros, client: string, amount: number): Intervention =>
   act: { kind: 'change', key: 'wallet', change: { kind: 'pay', amount } },
 });
 
-/** Pays, a cut, rival payments, a repair, shifted by `from`: about 5 s of model time. */
-export function hands(from: Micros = 0): Intervention[] {
+/** A payment, a cut, two competing payments and a repair over about 5 s, starting at `from`. */
+export function partitionTimeline(from: Micros = 0): Intervention[] {
   return [
     pay(from + 1_200_001, 'asha', 100),
     { kind: 'cut', at: from + 2_000_001, fibres: ISLAND_CITY },
@@ -34,34 +34,34 @@ export function runOf(mode: Mode, more: Partial<Run> = {}): Run {
     mode,
     settings: [],
     seed: 7,
-    interventions: hands(),
+    interventions: partitionTimeline(),
     engineRevision: ENGINE_REVISION,
     ...more,
   };
 }
 
-/** The run in Node, at `until`. */
+/** Simulates a run in Node up to `until`. */
 export function replayed(run: Run, until: Micros): Simulation {
   const simulation = createSimulation(run);
   simulation.runUntil(until);
   return simulation;
 }
 
-export function fragmentOf(run: Run, playhead: Micros, more: Partial<Link> = {}): string {
+export function fragmentOf(run: Run, playhead: Micros, more: Partial<LinkContent> = {}): string {
   const encoded = encodeLink({ run, playhead, ...more });
   if (!encoded.ok) throw new Error(`no link: ${encoded.problem.kind} ${encoded.problem.field}`);
   return encoded.value;
 }
 
-/** Opens the page at a run's moment, as somebody who was sent the link and has closed its banner. */
+/** Opens a run's link at `playhead` and dismisses the shared-link banner. */
 export async function openRun(page: Page, run: Run, playhead: Micros): Promise<void> {
   await page.goto(`./#${fragmentOf(run, playhead)}`);
-  await atRest(page);
+  await waitForFreePlay(page);
   await closeBanner(page);
 }
 
-/** The page is in free play and shows its run: what is opened on the way there would close again. */
-export async function atRest(page: Page): Promise<void> {
+/** Waits until the page is in free play with its run loaded. Loading closes any panel opened earlier. */
+export async function waitForFreePlay(page: Page): Promise<void> {
   const stage = page.locator('main.stage');
   await expect(stage).toHaveAttribute('data-beat', 'free');
   await expect(stage).not.toHaveAttribute('data-blank');
@@ -69,11 +69,11 @@ export async function atRest(page: Page): Promise<void> {
 
 interface Shared {
   readonly fragment: string;
-  readonly link: Link;
+  readonly link: LinkContent;
 }
 
-/** What a share link copied now would say, once the moment is on screen and its hash known. */
-export async function shared(page: Page): Promise<Shared> {
+/** Reads the page's current share link, retrying until it includes the prefix hash. */
+export async function readShareLink(page: Page): Promise<Shared> {
   let found = await offered(page);
   await expect(async () => {
     if (found.link.prefixHash === null) found = await offered(page);
@@ -86,7 +86,7 @@ async function offered(page: Page): Promise<Shared> {
   await page.getByRole('button', { name: 'Share' }).click();
   const address = page.getByRole('textbox', { name: 'Link' });
   await address.waitFor();
-  // By itself a link takes other branchs along only while one is compared.
+  // By default a link includes other branches only while one is being compared.
   const others = page.getByRole('checkbox', { name: /other branch/ });
   if ((await others.count()) > 0) await others.check();
   const url = await address.inputValue();
@@ -98,7 +98,7 @@ async function offered(page: Page): Promise<Shared> {
   return { fragment, link: decoded.value };
 }
 
-/** "About this run" shows this hash. */
+/** Asserts that "About this run" shows this trace hash. */
 export async function expectHash(page: Page, hash: string): Promise<void> {
   await openMenu({ page });
   await page.getByRole('button', { name: 'About this run' }).click();

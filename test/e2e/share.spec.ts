@@ -1,18 +1,18 @@
-/** What a teacher carries away: a picture that opens anywhere, and a page inside another page. */
+/** Tests exporting the map as SVG or PNG, and embedding the page in another page. */
 import type { Page } from '@playwright/test';
 import { readFileSync } from 'node:fs';
 import { encodeLink } from '../../src/share/link.ts';
 import { openRun, runOf } from './run-by-link.ts';
 import { expect, test } from './steps/test.ts';
 
-/** The file that this button of the share panel saves. */
+/** Clicks a button in the share panel and returns the downloaded file. */
 async function saved(page: Page, name: string): Promise<Buffer> {
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name }).click();
   return readFileSync(await (await download).path());
 }
 
-test('the picture of the map stands by itself: its own sizes, type and colours, nothing from outside', async ({
+test('the exported map image is self-contained, with explicit sizes, fonts and colours', async ({
   page,
   context,
 }) => {
@@ -24,8 +24,8 @@ test('the picture of the map stands by itself: its own sizes, type and colours, 
   const png = await saved(page, 'Save as PNG');
 
   const elsewhere = await context.newPage();
-  const asked: string[] = [];
-  elsewhere.on('request', (request) => asked.push(request.url()));
+  const requests: string[] = [];
+  elsewhere.on('request', (request) => requests.push(request.url()));
   const picture = await elsewhere.evaluate((markup) => {
     const parsed = new DOMParser().parseFromString(markup, 'image/svg+xml');
     const root = document.adoptNode(parsed.documentElement) as unknown as SVGSVGElement;
@@ -45,7 +45,7 @@ test('the picture of the map stands by itself: its own sizes, type and colours, 
       viewBox: root.getAttribute('viewBox'),
       kinds: [...new Set(all.map(({ localName }) => localName))],
       broken: references.filter((id) => !id.startsWith('#') || !root.querySelector(id)),
-      // What they say besides the bytes of a font that this device lacks.
+      // Stylesheet contents, apart from embedded fonts.
       sheets: [...root.querySelectorAll('style')].map(({ textContent }) =>
         textContent.replaceAll(/@font-face\{[^{}]*;src:url\(data:[^{}]*\)\}/g, ''),
       ),
@@ -68,7 +68,7 @@ test('the picture of the map stands by itself: its own sizes, type and colours, 
   expect(picture.sheets.join('')).toBe('');
   expect(picture.broken).toEqual([]);
   expect(picture.styled).toBe(0);
-  expect(asked).toEqual([]);
+  expect(requests).toEqual([]);
   const said = picture.texts.map(({ says }) => says).join(' ');
   for (const words of ['Nariman Point', 'Worli', 'Asha: ₹', 'AP · 3.6\u00a0s']) {
     expect(said).toContain(words);
@@ -82,7 +82,7 @@ test('the picture of the map stands by itself: its own sizes, type and colours, 
     expect(text.bottom, text.says).toBeLessThanOrEqual(picture.height);
   }
 
-  // The same in pixels: as wide as a projector, with the yellow of five boards in it.
+  // The PNG must be at least 1920 px wide and contain the yellow of the five value labels.
   const pixels = await elsewhere.evaluate(async (data) => {
     const image = new Image();
     image.src = `data:image/png;base64,${data}`;
@@ -103,7 +103,7 @@ test('the picture of the map stands by itself: its own sizes, type and colours, 
   expect(pixels.yellow).toBeGreaterThan(5000);
 });
 
-test('a title with characters that XML forbids still gives a picture', async ({ page }) => {
+test('a title with characters that XML forbids still exports a valid image', async ({ page }) => {
   const title = 'Bell\u0007tab\u000b<रात> & 🌧\uffff';
   const link = encodeLink({ run: runOf('ap'), playhead: 3_600_000, title });
   await page.goto(`/#${link.ok && link.value}`);
@@ -119,9 +119,7 @@ test('a title with characters that XML forbids still gives a picture', async ({ 
   expect((await saved(page, 'Save as PNG')).length).toBeGreaterThan(10_000);
 });
 
-test('with several systems on screen the picture has all of their maps @prove', async ({
-  page,
-}) => {
+test('an image exported side by side contains the maps of all systems @prove', async ({ page }) => {
   await openRun(page, runOf('ap'), 3_600_000);
   await page.getByRole('button', { name: 'Side by side' }).click();
   await expect(page.locator('.lane .map-stage')).toHaveCount(3);
@@ -135,7 +133,7 @@ test('with several systems on screen the picture has all of their maps @prove', 
   expect(texts.filter((text) => text === 'Vashi')).toHaveLength(3);
 });
 
-test('inside another page it fits any width, has a title, speaks, and leads to the whole page @prove', async ({
+test('an embedded page fits any width, has a title and a live region, and links to the full page @prove', async ({
   page,
   context,
 }) => {
@@ -150,8 +148,8 @@ test('inside another page it fits any width, has a title, speaks, and leads to t
   await blog.setViewportSize({ width: 1000, height: 900 });
   await blog.setContent(`<main style="margin: 0 auto">${html}</main>`);
   const frame = blog.frameLocator('iframe[title=\'Two "truths" & one wallet\']');
-  const lent = frame.getByRole('complementary', { name: 'This link' });
-  await expect(lent).toContainText('Two "truths" & one wallet');
+  const banner = frame.getByRole('complementary', { name: 'This link' });
+  await expect(banner).toContainText('Two "truths" & one wallet');
   await expect(frame.getByRole('region', { name: 'Live metrics' })).toContainText('₹700 was paid');
   for (const width of [1000, 700, 360]) {
     await blog.locator('main').evaluate((main, wide) => {
@@ -164,7 +162,7 @@ test('inside another page it fits any width, has a title, speaks, and leads to t
   }
   await expect(frame.locator('[aria-live]').first()).toBeAttached();
   const whole = context.waitForEvent('page');
-  await lent.getByRole('link', { name: 'Open the whole page' }).click();
+  await banner.getByRole('link', { name: 'Open the whole page' }).click();
   const opened = await whole;
   await expect(opened.locator('main.stage')).toHaveAttribute('data-beat', 'free');
   expect(opened.url()).toMatch(/\/#1\./);

@@ -1,12 +1,12 @@
-/** The whole page as one file, opened from the file system: nothing else is asked for, anywhere. */
+/** Tests the single-file build opened from disk, which must request no other file. */
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { launch } from 'puppeteer-core';
 import { build } from 'vite';
-import { en } from '../../src/words/en.ts';
+import { en } from '../../src/i18n/en.ts';
 import { findFirefox } from '../find-browsers.mjs';
-import { TONGUES, check, openHistories } from './steps/histories.ts';
+import { CHECKER_CATALOGUES, check, openHistories } from './steps/histories.ts';
 import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 
@@ -25,7 +25,7 @@ test.beforeAll(async () => {
 });
 test.afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-test('in Chromium the opening runs, and another rule, and the judge of histories', async ({
+test('in Chromium, the single file runs the opening, another mode and the history checker without requests', async ({
   page,
 }) => {
   const asked: string[] = [];
@@ -38,15 +38,15 @@ test('in Chromium the opening runs, and another rule, and the judge of histories
     words.opening.parted({ decide: 3, cannot: 2, of: 5 }),
   );
   await on.button(visit, words.buttons.skip).click();
-  await on.ruleLabel(visit, 'ap').click();
-  await expect(on.ruleLabel(visit, 'ap').getByRole('radio')).toBeChecked();
+  await on.modeRadioLabel(visit, 'ap').click();
+  await expect(on.modeRadioLabel(visit, 'ap').getByRole('radio')).toBeChecked();
   const panel = await openHistories(page);
   await check(
     panel,
     'one.jsonl',
     '{"id":"a","model":"register","init":0,"events":[[0,"invoke","read",null],[0,"ok","read",1]]}',
   );
-  await expect(panel.getByText(TONGUES.en.says.verdicts.violated)).toBeVisible();
+  await expect(panel.getByText(CHECKER_CATALOGUES.en.says.verdicts.violated)).toBeVisible();
   await on.destination(visit, words.navigation.systems).click();
   await expect(page).toHaveURL(/\?systems#1\./);
   expect(asked.filter((url) => !/^(data|blob):/.test(url))).toEqual([address]);
@@ -68,7 +68,7 @@ async function throughFirefox(): Promise<void> {
     await page.goto(address);
     const shown = (text: string) =>
       page.waitForFunction((wanted) => document.body.innerText.includes(wanted), {}, text);
-    // Enter is the button of every beat.
+    // Enter advances every step of the opening.
     for (const asked of [en.buttons.cutForMe, en.buttons.payAmount({ amount: 400 })]) {
       await shown(asked);
       await page.keyboard.press('Enter');
@@ -77,7 +77,7 @@ async function throughFirefox(): Promise<void> {
     await page.keyboard.press('Enter');
     await shown(en.buttons.repairCables);
     await page.keyboard.press('Enter');
-    // The end card waits until whoever explains has finished.
+    // The end card appears only after Next is pressed.
     await shown(en.buttons.next);
     await page.keyboard.press('Enter');
     await shown(en.opening.endNot);
@@ -86,5 +86,6 @@ async function throughFirefox(): Promise<void> {
   }
 }
 
-// Another browser is only asked of `npm run prove`, which installs it.
-if (process.env['PROVE']) test('in Firefox the opening runs to its end', throughFirefox);
+// Firefox is tested only by `npm run prove`, which installs it.
+if (process.env['PROVE'])
+  test('in Firefox, the single file plays the opening to its end', throughFirefox);

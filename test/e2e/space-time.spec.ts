@@ -1,12 +1,12 @@
-/** The space-time diagram on the built app, with its worker: by mouse, touch and keys, without barriers. */
+/** Tests the space-time diagram in the built app, with its worker. */
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { rows } from '../../src/ui/panels/feed/rows.ts';
-import { feed } from '../../src/words/inside/en/feed.ts';
-import { en as says } from '../../src/words/space-time/en.ts';
-import { breachesOf } from '../records/trace-format.ts';
+import { feed } from '../../src/i18n/inspector/en/feed.ts';
+import { en as says } from '../../src/i18n/space-time/en.ts';
+import { breachesOf } from '../history-io/trace-format.ts';
 import { openRun, runOf } from './run-by-link.ts';
-import { findings, withAxe } from './steps/axe.ts';
+import { axeViolations, injectAxe } from './steps/axe.ts';
 import { openMenu, rowOf } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 
@@ -16,7 +16,7 @@ const dialog = (page: Page): Locator => page.getByRole('dialog', { name: says.ti
 const press = (page: Page, name: string): Promise<void> =>
   dialog(page).getByRole('button', { name, exact: true }).click();
 
-test('a message tells why it was sent, leads to its moment, and leaves as a trace @touch @prove', async ({
+test('the diagram explains why a message was sent, seeks to it, and exports a valid trace @touch @prove', async ({
   page,
 }) => {
   await openRun(page, runOf('ap'), 6_000_000);
@@ -28,17 +28,17 @@ test('a message tells why it was sent, leads to its moment, and leaves as a trac
     .click();
   const steps = dialog(page).getByRole('slider', { name: says.label });
   await expect(steps).toHaveAttribute('aria-valuetext', /^\d+ marks/);
-  await withAxe(page);
-  expect(await findings(page)).toEqual([]);
+  await injectAxe(page);
+  expect(await axeViolations(page)).toEqual([]);
 
-  // By key: the first mark is chosen, and said.
+  // By keyboard: the first event is selected and announced.
   await steps.focus();
   await page.keyboard.press('Home');
   await page.keyboard.press('ArrowRight');
   await expect(steps).toHaveAttribute('aria-valuetext', /^\d\.\d{3}\ss: /);
   await press(page, says.release);
 
-  // By hand: a person's bar lies on the person's line.
+  // By pointer: click an operation's bar on its client's line.
   const bar = dialog(page).locator('.st-operation > rect').last();
   await bar.scrollIntoViewIfNeeded();
   const box = (await bar.boundingBox())!;
@@ -53,7 +53,7 @@ test('a message tells why it was sent, leads to its moment, and leaves as a trac
     .getByRole('button')
     .click();
   await expect(dialog(page)).toContainText(/somebody pressed a button on (Asha|Ravi)’s phone/);
-  expect(await findings(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
   await press(page, says.go);
   await press(page, says.whole);
 

@@ -1,7 +1,7 @@
-/** The stroke on the rendered map: what it cuts, what it says, and how it is given up. */
+/** Tests cutting links with a stroke on the map: what is cut, the preview, and cancelling. */
 import type { Page } from '@playwright/test';
 import { MUMBAI_CUTS, MUMBAI_FIBRES } from '../../src/engine/scenario/library/mumbai.ts';
-import { fibreName, groupName, inGroupName, placeName } from '../../src/words/names.ts';
+import { fibreName, groupName, inGroupName, placeName } from '../../src/i18n/names.ts';
 import * as on from './steps/page.ts';
 import type { Visit } from './steps/page.ts';
 import { draw, expectInsideMap, finger, lineAcross, loopAround, mouse } from './steps/strokes.ts';
@@ -14,7 +14,7 @@ async function freePlay(page: Page): Promise<Visit> {
   return visit;
 }
 
-/** Exactly these cables are cut; all others are whole. */
+/** Asserts that exactly these links are cut. */
 async function expectCut(visit: Visit, fibres: readonly string[]): Promise<void> {
   for (const { id } of MUMBAI_FIBRES) {
     await expect(on.cable(visit, id, fibres.includes(id))).toBeVisible();
@@ -28,7 +28,7 @@ async function repairAll(visit: Visit): Promise<void> {
 
 const bubble = ({ page }: Visit) => page.locator('.map-bubble');
 
-/** Each named cut by one straight stroke, with the sides it names while it is drawn. */
+/** Makes each named cut with one straight stroke, and checks the preview of its sides while drawing. */
 async function strokeEachNamedCut(visit: Visit, pen: Pen): Promise<void> {
   const { page, words } = visit;
   for (const { id, fibres, groups } of MUMBAI_CUTS) {
@@ -40,13 +40,13 @@ async function strokeEachNamedCut(visit: Visit, pen: Pen): Promise<void> {
           const side = words.map.groupCount({ name: groupName(words, name), count: hosts.length });
           await expect(bubble(visit)).toContainText(side);
         }
-        // The sides show at half tint before anything is cut.
+        // The preview tints the sides before any link is cut.
         await expect(page.locator('.map-half .map-tint')).not.toHaveCount(0);
         await expectCut(visit, []);
       });
       await expectCut(visit, fibres);
       for (const { name, hosts } of groups) {
-        // Only the smallest phone may say it short, so that what the side can do has room.
+        // Only on the smallest phone may the count be shortened, to leave room for the side's status.
         const copies = words.map.ofCopies({ copies: hosts.length, of: 5 });
         const chip = on.chip(visit, name);
         if (page.viewportSize()?.width === 360) {
@@ -58,7 +58,7 @@ async function strokeEachNamedCut(visit: Visit, pen: Pen): Promise<void> {
   }
 }
 
-test('one straight stroke cuts exactly each named set: mouse', async ({ page }) => {
+test('each named cut can be made with one straight mouse stroke', async ({ page }) => {
   await strokeEachNamedCut(await freePlay(page), mouse(page));
 });
 
@@ -66,9 +66,9 @@ for (const viewport of [
   { width: 390, height: 844 },
   { width: 360, height: 640 },
 ]) {
-  test.describe(`${viewport.width} x ${viewport.height}`, () => {
+  test.describe(`strokes at ${viewport.width} x ${viewport.height}`, () => {
     test.use({ viewport });
-    test('one straight stroke cuts exactly each named set: touch @touch-only @prove', async ({
+    test('each named cut can be made with one straight touch stroke @touch-only @prove', async ({
       page,
     }) => {
       await strokeEachNamedCut(await freePlay(page), await finger(page));
@@ -76,7 +76,9 @@ for (const viewport of [
   });
 }
 
-test('a stroke that joins nobody off says what still joins them @prove', async ({ page }) => {
+test('a stroke that causes no partition names the link that still joins the sides @prove', async ({
+  page,
+}) => {
   const visit = await freePlay(page);
   const { words } = visit;
   const two = ['mahim-causeway', 'dadar-sion-rail'];
@@ -87,7 +89,7 @@ test('a stroke that joins nobody off says what still joins them @prove', async (
   await expectCut(visit, two);
 });
 
-test('Esc gives a stroke up, and so does a line drawn back @prove', async ({ page }) => {
+test('Escape cancels a stroke, and so does retracing it @prove', async ({ page }) => {
   const visit = await freePlay(page);
   const line = await lineAcross(page, MUMBAI_CUTS[0]!.fibres);
   const pen = mouse(page);
@@ -103,19 +105,19 @@ test('Esc gives a stroke up, and so does a line drawn back @prove', async ({ pag
   await expectCut(visit, MUMBAI_CUTS[0]!.fibres);
 });
 
-test('a second finger gives a stroke up @touch-only', async ({ page }) => {
+test('a second finger cancels a stroke @touch-only', async ({ page }) => {
   const visit = await freePlay(page);
   const line = await lineAcross(page, MUMBAI_CUTS[0]!.fibres);
-  const hand = await finger(page);
-  await draw(hand, line, async () => {
+  const touch = await finger(page);
+  await draw(touch, line, async () => {
     await expect(bubble(visit)).toBeVisible();
-    await hand.second(line[0]!);
+    await touch.second(line[0]!);
     await expect(bubble(visit)).toHaveCount(0);
   });
   await expectCut(visit, []);
 });
 
-test('a closed stroke isolates what it encloses @prove', async ({ page }) => {
+test('a closed stroke around a site cuts all its links @prove', async ({ page }) => {
   const visit = await freePlay(page);
   const around = MUMBAI_FIBRES.filter(({ a, b }) => a === 'bkc' || b === 'bkc');
   await draw(mouse(page), await loopAround(page, 'bkc', 34), async () => {
@@ -129,21 +131,21 @@ test('a closed stroke isolates what it encloses @prove', async ({ page }) => {
   );
 });
 
-test('a cable whose end is not met: the others carry on, and the message measures it @prove', async ({
+test('a cut that causes no partition reroutes messages, and a toast shows the extra latency @prove', async ({
   page,
 }) => {
   const visit = await freePlay(page);
   const { words } = visit;
   await draw(mouse(page), await lineAcross(page, ['mahim-causeway']));
   await expectCut(visit, ['mahim-causeway']);
-  // Worli - Nariman Point - BKC is 17 + 20 ms, the causeway was 16.
+  // The detour Worli - Nariman Point - BKC takes 17 + 20 ms; the causeway took 16 ms.
   const via = placeName(words, 'nariman-point');
   await expect(page.getByText(words.notices.rerouted({ via, extra: 21_000 }))).toBeVisible();
   await expect(on.caption(visit)).toHaveText(words.free.rerouted({ cables: 1 }));
 
   await draw(mouse(page), await lineAcross(page, ['dadar-sion-rail']));
   await expectCut(visit, ['mahim-causeway', 'dadar-sion-rail']);
-  // Nariman Point - Vashi - BKC is 24.5 + 19.5 ms, the rail was 20.
+  // The detour Nariman Point - Vashi - BKC takes 24.5 + 19.5 ms; the rail link took 20 ms.
   const more = {
     via: placeName(words, 'vashi'),
     extra: 24_000,

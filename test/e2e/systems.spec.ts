@@ -2,8 +2,8 @@
 import type { Page } from '@playwright/test';
 import { BUILT_IN_SYSTEMS } from '../../src/engine/internal.ts';
 import type { SystemText } from '../../src/engine/internal.ts';
-import { en as says } from '../../src/words/gallery/en.ts';
-import { findings, withAxe } from './steps/axe.ts';
+import { en as says } from '../../src/i18n/gallery/en.ts';
+import { axeViolations, injectAxe } from './steps/axe.ts';
 import { ROWS, dashboard, row } from './steps/dashboard.ts';
 import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
@@ -107,8 +107,8 @@ for (const { scenario, tries = [], endings = [] } of BUILT_IN_SYSTEMS) {
       await expectWholePage(page, `after ${one.id}`);
     }
 
-    await withAxe(page);
-    expect(await findings(page)).toEqual([]);
+    await injectAxe(page);
+    expect(await axeViolations(page)).toEqual([]);
   });
 }
 
@@ -134,8 +134,8 @@ test('a phone reaches the tries by one button, and Back closes their panel @touc
   });
   await opener.click();
   await expect(panel.locator('.system-end')).toHaveText(/^The minority side was unavailable/);
-  await withAxe(page);
-  expect(await findings(page)).toEqual([]);
+  await injectAxe(page);
+  expect(await axeViolations(page)).toEqual([]);
   await page.goBack();
   await expect(panel).toHaveCount(0);
   await expect(opener).toBeVisible();

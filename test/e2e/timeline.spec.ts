@@ -1,12 +1,11 @@
-/** The line of time under a mouse and a finger: back, a fork by hand, and the two futures compared. */
-import { en as words } from '../../src/words/en.ts';
-import { en as time } from '../../src/words/time/en.ts';
-import { openRun, runOf, shared } from './run-by-link.ts';
+import { en as words } from '../../src/i18n/en.ts';
+import { en as time } from '../../src/i18n/timeline/en.ts';
+import { openRun, runOf, readShareLink } from './run-by-link.ts';
 import { expect, test } from './steps/test.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-test('drawn back to before the repair, repaired earlier, and held beside what it was @touch @prove', async ({
+test('scrubbing back and repairing earlier creates a branch that can be compared with the original @touch @prove', async ({
   page,
 }) => {
   await openRun(page, runOf('ap'), 6_000_000);
@@ -28,6 +27,6 @@ test('drawn back to before the repair, repaired earlier, and held beside what it
   await expect(panel.getByText(time.comparison.same)).toBeVisible();
   await panel.getByRole('button', { name: /^Open: With the repair/ }).click();
   await expect(panel.getByRole('button', { name: /^Open: .*earlier$/ })).toBeVisible();
-  const { link } = await shared(page);
+  const { link } = await readShareLink(page);
   expect(link.run.interventions).toEqual(runOf('ap').interventions);
 });

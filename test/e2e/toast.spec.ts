@@ -1,17 +1,16 @@
-/** What is said of an act covers nothing that the map says, or offers to a hand. */
-import { rows } from '../../src/ui/panels/break/rows.ts';
-import { en as hands } from '../../src/words/hands/en.ts';
+import { rows } from '../../src/ui/panels/faults/rows.ts';
+import { en as hands } from '../../src/i18n/faults/en.ts';
 import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 
-test('a message leaves the words on the map to be read @prove', async ({ page }) => {
+test('a toast covers no text or button on the map @prove', async ({ page }) => {
   await on.skip(await on.visit(page));
   await on.openMenu({ page });
   await on.rowOf({ page }, rows.break.label.en.title).click();
   const panel = on.panel({ page });
   await panel.getByRole('button', { name: hands.parts.pair, exact: true }).click();
   for (const place of ['Nariman Point', 'Worli']) {
-    // Where room is short the place is, too.
+    // Match the first word only: the site name may be abbreviated.
     const [name = ''] = place.split(' ');
     await panel
       .getByRole('button', { name: new RegExp(hands.pair.says({ place: `${name}.*` })) })

@@ -1,19 +1,19 @@
-/** The tunable rule on the built app: its panel by keyboard and by touch, its link, its counter-run. */
+/** Tests tunable mode in the built app: its panel by keyboard and touch, its link, and its counterexample run. */
 import type { Locator, Page } from '@playwright/test';
 import { MUMBAI_CUTS } from '../../src/engine/scenario/library/mumbai.ts';
 import { HALF_DONE_WRITE } from '../../src/ui/panels/tunable/pinned.ts';
 import { decodeLink } from '../../src/share/link.ts';
-import { en as panelWords } from '../../src/words/tunable/en.ts';
-import { en as live } from '../../src/words/dashboard/en.ts';
+import { en as panelWords } from '../../src/i18n/tunable/en.ts';
+import { en as live } from '../../src/i18n/dashboard/en.ts';
 import { consistency, finding, overlap, quorum } from './steps/dashboard.ts';
 import { CATALOGUES } from './steps/languages.ts';
-import { atRest, openRun, replayed, runOf, shared } from './run-by-link.ts';
+import { waitForFreePlay, openRun, replayed, runOf, readShareLink } from './run-by-link.ts';
 import * as on from './steps/page.ts';
 import type { Visit } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
 
 const words = CATALOGUES.en;
-const says = { ...words.tunable, ...panelWords };
+const text = { ...words.tunable, ...panelWords };
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
@@ -21,13 +21,13 @@ const visiting = (page: Page): Visit => ({ page, words, language: 'en' });
 const panel = (page: Page): Locator =>
   page.getByRole('dialog', { name: panelWords.title, exact: true });
 const number = (page: Page, field: 'write' | 'read'): Locator =>
-  page.getByRole('spinbutton', { name: `${says[field]}: ${says.number}` });
+  page.getByRole('spinbutton', { name: `${text[field]}: ${text.number}` });
 const step = (page: Page, field: 'write' | 'read', way: 'fewer' | 'more'): Locator =>
-  on.button({ page }, `${says[field]}: ${says.number}: ${says[way]}`);
+  on.button({ page }, `${text[field]}: ${text.number}: ${text[way]}`);
 const shares = (write: number, read: number, shared: number): string =>
-  says.shares({ write: `${write} replicas`, read: String(read), shared, extent: 'atLeast' });
+  text.shares({ write: `${write} replicas`, read: String(read), shared, extent: 'atLeast' });
 
-/** The island city is cut off and both phones asked, under the rule that is right or silent. */
+/** Opens a CP run in which the island city is partitioned and both clients have tried to pay. */
 async function inCrisis(page: Page): Promise<Visit> {
   await openRun(page, runOf('cp'), 4_000_000);
   const visit = visiting(page);
@@ -35,13 +35,13 @@ async function inCrisis(page: Page): Promise<Visit> {
   return visit;
 }
 
-test('by keyboard: choose the rule, set W and R, and the same hands come out otherwise', async ({
+test('selecting tunable mode and setting W and R by keyboard changes the outcome of the same run', async ({
   page,
 }) => {
   const visit = await inCrisis(page);
-  await on.rule(visit, 'cp').focus();
+  await on.modeRadio(visit, 'cp').focus();
   await page.keyboard.press('ArrowLeft');
-  await expect(on.rule(visit, 'tunable')).toBeChecked();
+  await expect(on.modeRadio(visit, 'tunable')).toBeChecked();
   await expect(on.ticket(visit, 'asha')).toContainText(words.outcome.failed);
   await expect(overlap(visit)).toBeVisible();
   for (const stop of [
@@ -53,15 +53,15 @@ test('by keyboard: choose the rule, set W and R, and the same hands come out oth
   }
   await page.keyboard.press('Enter');
   await expect(panel(page)).toContainText(shares(3, 3, 1));
-  await test.step('the sentences follow every key', async () => {
+  await test.step('the panel’s explanation updates on every key press', async () => {
     await number(page, 'write').focus();
     await page.keyboard.press('ArrowUp');
     await expect(panel(page)).toContainText(shares(4, 3, 2));
     await expect(panel(page)).toContainText('North (3 of 5) can read, but not write.');
     await page.keyboard.press('2');
-    await expect(panel(page)).toContainText(says.misses({ write: '2 replicas', read: '3' }));
+    await expect(panel(page)).toContainText(text.misses({ write: '2 replicas', read: '3' }));
     await page
-      .getByRole('group', { name: says.read })
+      .getByRole('group', { name: text.read })
       .getByRole('radio', { name: 'QUORUM' })
       .focus();
     for (let press = 0; press < 2; press++) await page.keyboard.press('ArrowLeft');
@@ -70,7 +70,7 @@ test('by keyboard: choose the rule, set W and R, and the same hands come out oth
       'South (2 of 5) and North (3 of 5) can write and read.',
     );
   });
-  await test.step('the hands were replayed under them', async () => {
+  await test.step('the interventions are replayed with the new quorums', async () => {
     await page.keyboard.press('Escape');
     await expect(panel(page)).toHaveCount(0);
     await expect(on.ticket(visit, 'asha')).toContainText(words.outcome.left({ left: 100 }));
@@ -78,26 +78,26 @@ test('by keyboard: choose the rule, set W and R, and the same hands come out oth
   });
 });
 
-test('the link carries the numbers, and another visitor sees them @touch @prove', async ({
+test('a shared link carries the quorum settings to another visitor @touch @prove', async ({
   page,
 }) => {
   await openRun(page, runOf('tunable'), 4_000_000);
-  const { link: before } = await shared(page);
+  const { link: before } = await readShareLink(page);
   await openPanel(page);
   await step(page, 'write', 'fewer').click();
   await step(page, 'write', 'fewer').click();
   await page.keyboard.press('Escape');
-  const { fragment, link } = await shared(page);
+  const { fragment, link } = await readShareLink(page);
   expect(link.run.settings).toEqual([{ path: 'services.main.write', value: 1 }]);
   expect(link.run.interventions).toEqual(before.run.interventions);
   expect(link.playhead).toBe(before.playhead);
   expect(link.prefixHash).toBe(replayed(link.run, link.playhead).prefixHash());
   await page.goto('about:blank');
   await page.goto(`./#${fragment}`);
-  await atRest(page);
+  await waitForFreePlay(page);
   await openPanel(page);
   await expect(number(page, 'write')).toHaveValue('1');
-  await on.button({ page }, says.reset).click();
+  await on.button({ page }, text.reset).click();
   await expect(panel(page)).toContainText(shares(3, 3, 1));
 });
 
@@ -106,21 +106,21 @@ async function openPanel(page: Page): Promise<void> {
   await expect(panel(page)).toBeVisible();
 }
 
-test('by touch on a small phone: nothing to scroll sideways @touch-only @prove', async ({
+test('the quorum panel works by touch on a small phone without horizontal scrolling @touch-only @prove', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 360, height: 640 });
   const visit = await inCrisis(page);
-  await on.ruleLabel(visit, 'tunable').tap();
-  await expect(on.rule(visit, 'tunable')).toBeChecked();
+  await on.modeRadioLabel(visit, 'tunable').tap();
+  await expect(on.modeRadio(visit, 'tunable')).toBeChecked();
   await overlap(visit).tap();
   for (let tap = 0; tap < 2; tap++) {
     await step(page, 'write', 'fewer').tap();
     await step(page, 'read', 'fewer').tap();
   }
-  await expect(panel(page)).toContainText(says.misses({ write: '1 replica', read: '1' }));
+  await expect(panel(page)).toContainText(text.misses({ write: '1 replica', read: '1' }));
   await page.locator('.tunable-rest summary').tap();
-  await page.getByText(says.repairs.blocking).tap();
+  await page.getByText(text.repairs.blocking).tap();
   const sideways = await page.evaluate(() =>
     [document.documentElement, ...document.querySelectorAll('dialog, dialog *')]
       .filter(({ scrollWidth, clientWidth }) => clientWidth > 1 && scrollWidth > clientWidth)
@@ -131,30 +131,30 @@ test('by touch on a small phone: nothing to scroll sideways @touch-only @prove',
   await expect(on.ticket(visit, 'asha')).toContainText(words.outcome.left({ left: 100 }));
 });
 
-test('a run that breaks it plays from before it breaks, and Back comes back @prove', async ({
+test('the counterexample run plays from before its violation, and Back returns to the previous run @prove', async ({
   page,
 }) => {
   await openRun(page, runOf('tunable'), 4_000_000);
   await openPanel(page);
-  await page.getByRole('link', { name: says.seeRun }).click();
+  await page.getByRole('link', { name: text.seeRun }).click();
   const visit = visiting(page);
-  await expect(page.locator('.toast')).toContainText(says.watch);
+  await expect(page.locator('.toast')).toContainText(text.watch);
   await expect(consistency(visit)).toHaveText(live.consistency.noAnswers);
   await expect(finding(visit)).toContainText(
     'Vashi’s till saw ₹500, later BKC’s till saw the older ₹600.',
   );
   const pinned = decodeLink(HALF_DONE_WRITE);
-  expect((await shared(page)).link.run).toEqual(pinned.ok && pinned.value.run);
-  await test.step('it is a run without any cut, of numbers that share a copy', async () => {
+  expect((await readShareLink(page)).link.run).toEqual(pinned.ok && pinned.value.run);
+  await test.step('the counterexample uses overlapping quorums', async () => {
     await openPanel(page);
     await expect(panel(page)).toContainText(shares(2, 2, 1));
-    await page.getByRole('link', { name: says.seeRun }).click();
+    await page.getByRole('link', { name: text.seeRun }).click();
     await expect(panel(page)).toHaveCount(0);
   });
   await page.goBack();
   await expect(on.ticket(visit, 'asha')).toContainText(words.outcome.failed);
   await expect(page.locator('.map-chip[data-group="south"]')).toBeVisible();
-  expect((await shared(page)).link.run.interventions[1]).toMatchObject({
+  expect((await readShareLink(page)).link.run.interventions[1]).toMatchObject({
     fibres: MUMBAI_CUTS[0]!.fibres,
   });
 });

@@ -1,15 +1,15 @@
-/** The run in Chromium's worker is the run in Node, however frames are paced and whatever dies. */
+/** Checks that a run in Chromium's worker matches Node, whatever the frame rate and after a worker hangs. */
 import type { Page } from '@playwright/test';
 import type { Mode } from '../../src/engine/index.ts';
-import { en as live } from '../../src/words/dashboard/en.ts';
-import { expectHash, openRun, replayed, runOf, shared } from './run-by-link.ts';
+import { en as live } from '../../src/i18n/dashboard/en.ts';
+import { expectHash, openRun, replayed, runOf, readShareLink } from './run-by-link.ts';
 import { dashboard } from './steps/dashboard.ts';
 import { expect, test } from './steps/test.ts';
 
 const MODES: readonly Mode[] = ['cp', 'ap', 'tunable'];
 
 for (const mode of MODES) {
-  test(`the worker's hash is Node's: ${mode}, with five hands${mode === 'ap' ? '' : ' @prove'}`, async ({
+  test(`the worker computes the same hash as Node: ${mode}, with five interventions${mode === 'ap' ? '' : ' @prove'}`, async ({
     page,
   }) => {
     const run = runOf(mode);
@@ -18,7 +18,7 @@ for (const mode of MODES) {
   });
 }
 
-/** A screen that shows a frame every so many milliseconds, instead of the browser's own pace. */
+/** Replaces `requestAnimationFrame` with timers that cycle through `gaps`, in milliseconds. */
 async function paceFrames(page: Page, gaps: readonly number[]): Promise<void> {
   await page.addInitScript((each) => {
     let count = 0;
@@ -28,7 +28,7 @@ async function paceFrames(page: Page, gaps: readonly number[]): Promise<void> {
   }, gaps);
 }
 
-test('frames at 30, 60 and 144 Hz, with jitter, on a slow machine: Node is always right @prove', async ({
+test('the hash matches Node at 30, 60 and 144 Hz, and with jitter on a throttled CPU @prove', async ({
   browser,
 }) => {
   const run = runOf('ap');
@@ -47,21 +47,23 @@ test('frames at 30, 60 and 144 Hz, with jitter, on a slow machine: Node is alway
       await page.getByRole('radio', { name: '1x', exact: true }).check();
       await page.keyboard.press('Escape');
       await page.getByRole('button', { name: 'Play', exact: true }).click();
-      // Past the last intervention, the repair.
+      // Wait until playback passes the last intervention, the repair.
       await expect(dashboard({ page })).toContainText(live.availability.glossSinceRepair);
       await page.getByRole('button', { name: 'Pause' }).click();
-      const { link } = await shared(page);
+      const { link } = await readShareLink(page);
       await expectHash(page, replayed(run, link.playhead).traceHash());
       await context.close();
     }),
   );
 });
 
-test('a worker that falls silent is replaced at the same moment @prove', async ({ page }) => {
+test('an unresponsive worker is replaced, and the run continues from the same playhead @prove', async ({
+  page,
+}) => {
   await page.addInitScript(() => {
-    // No worker that prefetches another mode: its frames would pass for those on screen.
+    // Disable the mode prefetcher: its frames would be mistaken for those of the displayed run.
     Object.defineProperty(navigator, 'connection', { value: { saveData: true } });
-    /** The one that shows the run on screen: that of an understudy has no number of its own. */
+    /** The worker that hosts the displayed run. The standby worker's run has no positive id. */
     let hosting: Worker;
     const Real = window.Worker;
     window.Worker = class extends Real {
@@ -72,18 +74,18 @@ test('a worker that falls silent is replaced at the same moment @prove', async (
         });
       }
     };
-    // It lives, and hears nothing any more.
+    // The worker stays alive but receives no more messages.
     const silence = (): void => void Object.assign(hosting, { postMessage: () => undefined });
     Object.assign(window, { silence });
   });
   const run = runOf('ap');
   await openRun(page, run, 6_000_000);
-  const before = await shared(page);
+  const before = await readShareLink(page);
   await page.evaluate(() => (window as unknown as { silence: () => void }).silence());
-  // The next step asks it for a frame, in vain.
+  // Stepping forward requests a frame that never arrives.
   await page.keyboard.press('.');
   await expect(page.locator('.toast')).toContainText('The engine stopped answering');
-  const { link } = await shared(page);
+  const { link } = await readShareLink(page);
   expect(link.run).toEqual(before.link.run);
   expect(link.playhead).toBeGreaterThan(before.link.playhead);
   await expectHash(page, replayed(run, link.playhead).traceHash());

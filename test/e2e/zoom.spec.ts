@@ -1,9 +1,9 @@
-/** A closer look at the map: wheel, pinch, keys and the way back; and cuts made while looking closely. */
+/** Tests zooming and panning the map by wheel, pinch and keyboard, and cutting links while zoomed. */
 import type { Page } from '@playwright/test';
 import { MUMBAI_CUTS, MUMBAI_FIBRES } from '../../src/engine/scenario/library/mumbai.ts';
-import { distance, mix } from '../../src/view/geometry.ts';
-import type { Point } from '../../src/view/geometry.ts';
-import { en as panels } from '../../src/words/panels/en.ts';
+import { distance, lerpPoint } from '../../src/render/geometry.ts';
+import type { Point } from '../../src/render/geometry.ts';
+import { en as panels } from '../../src/i18n/panels/en.ts';
 import * as on from './steps/page.ts';
 import type { Visit } from './steps/page.ts';
 import {
@@ -35,7 +35,7 @@ async function expectCut(visit: Visit, fibres: readonly string[]): Promise<void>
 const node = async (page: Page, host: string): Promise<Point> =>
   (await rendered(page)).nodes[host]!;
 
-/** How much farther apart two places are seen than on the whole map. */
+/** Returns the zoom factor relative to `before`, measured by the distance between two sites. */
 async function scale(page: Page, before: { readonly nodes: Readonly<Record<string, Point>> }) {
   const { nodes } = await rendered(page);
   return (
@@ -46,7 +46,7 @@ async function scale(page: Page, before: { readonly nodes: Readonly<Record<strin
 
 const whole = (visit: Visit) => on.button(visit, visit.words.map.wholeMap);
 
-test('the wheel comes closer about the pointer; a stroke then cuts exactly the named set @prove', async ({
+test('the wheel zooms around the pointer, and a stroke then cuts exactly the expected links @prove', async ({
   page,
 }) => {
   const visit = await freePlay(page);
@@ -57,12 +57,12 @@ test('the wheel comes closer about the pointer; a stroke then cuts exactly the n
   await page.mouse.wheel(0, -300);
   await page.mouse.wheel(0, -300);
   await expect.poll(() => scale(page, before)).toBeGreaterThan(2);
-  // A wheel tells its place in whole pixels.
+  // Wheel events report their position in whole pixels, hence the tolerance.
   expect(distance(await node(page, 'andheri'), at)).toBeLessThan(2);
   await expect(whole(visit)).toBeVisible();
   expect(await page.evaluate(() => [scrollX, scrollY, visualViewport?.scale])).toEqual([0, 0, 1]);
 
-  // Signs keep their size and stay beside their places.
+  // Value labels keep their size and stay next to their sites.
   const board = page.locator('[data-host="andheri"] .map-board-casing');
   const size = await board.boundingBox();
   expect(at.x - size!.x).toBeGreaterThan(0);
@@ -72,7 +72,7 @@ test('the wheel comes closer about the pointer; a stroke then cuts exactly the n
   await expectInsideMap(page, line);
   await draw(mouse(page), line);
   await expectCut(visit, WEST);
-  // The side that is seen says what it is, within the map.
+  // The label of the visible side stays within the map.
   const [side] = MUMBAI_CUTS.find(({ id }) => id === 'western-suburbs')!.groups.filter(
     ({ hosts }) => hosts.includes('andheri'),
   );
@@ -85,13 +85,13 @@ test('the wheel comes closer about the pointer; a stroke then cuts exactly the n
   await expectCut(visit, WEST);
 });
 
-test('a straight stroke on a closer look cuts what it crosses and nothing else @prove', async ({
+test('a straight stroke on a zoomed map cuts only the links it crosses @prove', async ({
   page,
 }) => {
   const visit = await freePlay(page);
   const before = await rendered(page);
-  // Between Worli and BKC, where causeway and rail run.
-  const middle = mix(before.nodes['worli']!, before.nodes['bkc']!, 0.6);
+  // Zoom in between Worli and BKC, where the causeway and rail links run.
+  const middle = lerpPoint(before.nodes['worli']!, before.nodes['bkc']!, 0.6);
   await page.mouse.move(middle.x, middle.y);
   for (let i = 0; i < 2; i += 1) await page.mouse.wheel(0, -300);
   await expect.poll(() => scale(page, before)).toBeGreaterThan(2);
@@ -101,47 +101,48 @@ test('a straight stroke on a closer look cuts what it crosses and nothing else @
       .find((cable) => cable.fibre === fibre)!
       .points.reduce((a, b) => (distance(b, middle) < distance(a, middle) ? b : a));
   const [causeway, rail] = [nearest('mahim-causeway'), nearest('dadar-sion-rail')];
-  const beyond = (from: Point, to: Point): Point => mix(from, to, 1 + 30 / distance(from, to));
+  const beyond = (from: Point, to: Point): Point =>
+    lerpPoint(from, to, 1 + 30 / distance(from, to));
   const ends = [beyond(rail, causeway), beyond(causeway, rail)] as const;
-  const line = Array.from({ length: 15 }, (_, i) => mix(ends[0], ends[1], i / 14));
+  const line = Array.from({ length: 15 }, (_, i) => lerpPoint(ends[0], ends[1], i / 14));
   await expectInsideMap(page, line);
   await draw(mouse(page), line);
   await expectCut(visit, ['mahim-causeway', 'dadar-sion-rail']);
 });
 
-test('two fingers come closer, carry the map, and give a stroke up @touch-only', async ({
+test('a two-finger gesture zooms and pans the map, and cancels a stroke in progress @touch-only', async ({
   page,
 }) => {
   const visit = await freePlay(page);
   const before = await rendered(page);
-  const hand = await finger(page);
+  const touch = await finger(page);
   const line = await lineAcross(page, ISLAND);
   const tip = line.at(-1)!;
-  await hand.down(line[0]!);
-  for (const point of line.slice(1)) await hand.move(point);
+  await touch.down(line[0]!);
+  for (const point of line.slice(1)) await touch.move(point);
   await expect(page.locator('.map-bubble')).toBeVisible();
-  await hand.second({ x: tip.x + 60, y: tip.y + 20 });
+  await touch.second({ x: tip.x + 60, y: tip.y + 20 });
   await expect(page.locator('.map-bubble')).toHaveCount(0);
-  for (let i = 1; i <= 6; i += 1) await hand.move({ x: tip.x - 15 * i, y: tip.y - 15 * i });
+  for (let i = 1; i <= 6; i += 1) await touch.move({ x: tip.x - 15 * i, y: tip.y - 15 * i });
   await expect.poll(() => scale(page, before)).toBeGreaterThan(1.8);
   await expectCut(visit, []);
-  await hand.up();
+  await touch.up();
   await expectCut(visit, []);
   await expect(whole(visit)).toBeVisible();
 
   await whole(visit).tap();
   await expect(whole(visit)).toHaveCount(0);
 
-  // Spread about a place: it stays between the fingers. One finger then draws on what is seen.
+  // Pinching around a site keeps it between the fingers. One finger then draws on the zoomed map.
   const at = before.nodes['bkc']!;
-  await hand.down({ x: at.x - 30, y: at.y });
-  await hand.second({ x: at.x + 30, y: at.y });
+  await touch.down({ x: at.x - 30, y: at.y });
+  await touch.second({ x: at.x + 30, y: at.y });
   for (let i = 1; i <= 5; i += 1)
-    await hand.all([-30 - 10 * i, 30 + 10 * i].map((x) => ({ x: at.x + x, y: at.y })));
-  await hand.up();
+    await touch.all([-30 - 10 * i, 30 + 10 * i].map((x) => ({ x: at.x + x, y: at.y })));
+  await touch.up();
   await expect.poll(() => scale(page, before)).toBeGreaterThan(2);
   expect(distance(await node(page, 'bkc'), at)).toBeLessThan(3);
-  await draw(hand, await loopAround(page, 'bkc', 40));
+  await draw(touch, await loopAround(page, 'bkc', 40));
   await expectCut(
     visit,
     MUMBAI_FIBRES.filter(({ a, b }) => a === 'bkc' || b === 'bkc').map(({ id }) => id),
@@ -152,11 +153,11 @@ test('two fingers come closer, carry the map, and give a stroke up @touch-only',
   expect(await scale(page, before)).toBeCloseTo(1, 2);
 });
 
-test('keys do all that a hand does, and can be switched off @prove', async ({ page }) => {
+test('keyboard shortcuts zoom and pan the map, and can be disabled @prove', async ({ page }) => {
   const visit = await freePlay(page);
   const before = await rendered(page);
   const { words } = visit;
-  // Arrows mean nothing on the whole map.
+  // Arrow keys do nothing while the map is fully zoomed out.
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('+');
   await page.keyboard.press('+');
@@ -176,7 +177,7 @@ test('keys do all that a hand does, and can be switched off @prove', async ({ pa
   await page.keyboard.press('Home');
   await expect(whole(visit)).toHaveCount(0);
 
-  // What Tab reaches comes in sight.
+  // The map pans to bring a focused link into view.
   for (let i = 0; i < 5; i += 1) await page.keyboard.press('+');
   await expect.poll(() => scale(page, before)).toBeCloseTo(6, 1);
   for (const { id } of MUMBAI_FIBRES) {
@@ -209,7 +210,7 @@ test('keys do all that a hand does, and can be switched off @prove', async ({ pa
   await expect(whole(visit)).toHaveCount(0);
 });
 
-test('the opening shows the whole map again when it asks for the cut @prove', async ({ page }) => {
+test('the opening resets the zoom when it prompts for the cut @prove', async ({ page }) => {
   const visit = await on.visit(page);
   await expect(on.caption(visit)).toContainText('Asha');
   const stage = page.locator('main.stage');
@@ -220,7 +221,7 @@ test('the opening shows the whole map again when it asks for the cut @prove', as
   await expect(stage).toHaveAttribute('data-beat', 'cut');
   await expect(whole(visit)).toHaveCount(0);
 
-  // Looking closely is allowed, and the cut is what it would be on the whole map.
+  // Zooming is still allowed during this step, and the cut works afterwards.
   await page.mouse.wheel(0, -200);
   await expect(whole(visit)).toBeVisible();
   await page.keyboard.press('Home');

@@ -1,12 +1,12 @@
-/** The originals' defaults in the place of ours: what they are, and what keeps its own. */
+/** Tests the `asShipped` setting, which applies the defaults of etcd, Cassandra and Dynamo. */
 import { describe, expect, it, test } from 'vitest';
 import {
   BUILT_IN,
   builtIn,
-  keptAsShipped,
-  modelCard,
+  asShippedExceptions,
+  scenarioModelCard,
   mumbai,
-  ORIGINALS,
+  UPSTREAM_DEFAULTS,
   ownNumbers,
   resolveScenario,
 } from '../../src/engine/index.ts';
@@ -21,11 +21,12 @@ function scenarioOf(run: Partial<Run>): Scenario {
   if (!resolved.ok) throw new Error(`${resolved.problem.path}: ${resolved.problem.kind}`);
   return resolved.value;
 }
-const configOf = (run: Partial<Run>): object => modelCard(scenarioOf(run)).services[0]!.config;
+const configOf = (run: Partial<Run>): object =>
+  scenarioModelCard(scenarioOf(run)).services[0]!.config;
 const shipped = (run: Partial<Run>): object =>
   configOf({ ...run, settings: [...(run.settings ?? []), AS_SHIPPED] });
 
-/** What As shipped sets for this stage, as one would write it with `--set`. */
+/** Returns the settings that `asShipped` applies to a scenario, in the form that `--set` takes. */
 function writtenOut(scenario: string, mode: Mode): (Run['settings'][number] & { by: string })[] {
   const whole = scenarioOf({ scenario, mode, settings: [AS_SHIPPED] });
   return ownNumbers(whole).map(({ original, path }) => {
@@ -36,16 +37,18 @@ function writtenOut(scenario: string, mode: Mode): (Run['settings'][number] & { 
   });
 }
 
-/** The same stage with other settings of its service. */
-const own = (service: Partial<ServiceSettings>, stage = mumbai): Scenario => ({
-  ...stage,
-  services: { main: { ...stage.services['main']!, ...service } },
+/** Returns the scenario with these settings of its main service overridden. */
+const own = (service: Partial<ServiceSettings>, base = mumbai): Scenario => ({
+  ...base,
+  services: { main: { ...base.services['main']!, ...service } },
 });
 
-describe.each(MODES)('under %s', (mode) => {
-  it('each original is another value than ours', () => {
+describe.each(MODES)('asShipped under %s', (mode) => {
+  it('every upstream default differs from this simulator’s default', () => {
     const settings = writtenOut('mumbai', mode);
-    const named = ORIGINALS.filter(({ modes, sets }) => modes.includes(mode) && sets !== null);
+    const named = UPSTREAM_DEFAULTS.filter(
+      ({ modes, sets }) => modes.includes(mode) && sets !== null,
+    );
     expect([...new Set(settings.map(({ by }) => by))]).toEqual(named.map(({ id }) => id));
     for (const { id } of named) {
       const alone = settings
@@ -55,7 +58,7 @@ describe.each(MODES)('under %s', (mode) => {
     }
   });
 
-  it('is the run that one gets who sets them one by one', () => {
+  it('produces the same run as setting each upstream default explicitly', () => {
     const settings = writtenOut('mumbai-island-cut', mode).map(({ path, value }) => ({
       path,
       value,
@@ -67,18 +70,18 @@ describe.each(MODES)('under %s', (mode) => {
     );
   });
 
-  it('every stage has them, whatever ours are there, and off is off', () => {
+  it('changes the configuration of every built-in scenario when true, and of none when false', () => {
     for (const { name: scenario } of BUILT_IN) {
       expect(shipped({ scenario, mode })).not.toEqual(configOf({ scenario, mode }));
       expect(configOf({ scenario, mode, settings: [{ path: 'asShipped', value: false }] })).toEqual(
         configOf({ scenario, mode }),
       );
-      expect(keptAsShipped(runOf({ scenario, mode }))).toEqual([]);
+      expect(asShippedExceptions(runOf({ scenario, mode }))).toEqual([]);
     }
   });
 });
 
-test('etcd, Cassandra and Dynamo have the numbers that their makers tell', () => {
+test('asShipped applies the documented defaults of etcd, Cassandra and Dynamo', () => {
   expect(shipped({ scenario: 'india', mode: 'cp' })).toMatchObject({
     electionTimeoutMin: 1_000_000,
     electionTimeoutMax: 2_000_000,
@@ -86,7 +89,7 @@ test('etcd, Cassandra and Dynamo have the numbers that their makers tell', () =>
     preVote: true,
   });
   expect(shipped({ mode: 'ap' })).toMatchObject({ n: 3, quorum: 'sloppy', commitLog: 'periodic' });
-  // Three copies in all for Dynamo, in each data centre for Cassandra.
+  // Dynamo has three replicas in total; Cassandra has three per data centre.
   expect(shipped({ scenario: 'india', mode: 'ap' })).toMatchObject({ perRegion: 1 });
   expect(shipped({ scenario: 'india', mode: 'tunable' })).toMatchObject({
     perRegion: 3,
@@ -96,8 +99,8 @@ test('etcd, Cassandra and Dynamo have the numbers that their makers tell', () =>
   });
 });
 
-test('as shipped, Cassandra’s notes wait for their turn; ours go once their copy is back', () => {
-  // Nothing else makes the copies agree.
+test('hints are delivered at the next interval with Cassandra’s defaults, and on the replica’s return with ours', () => {
+  // Anti-entropy is off, so only hinted handoff makes the replicas converge.
   const scenario = own({
     mode: 'tunable',
     read: 'ONE',
@@ -117,47 +120,47 @@ test('as shipped, Cassandra’s notes wait for their turn; ours go once their co
     return simulated(run, ms(11_000)).measures().convergedAt ?? Infinity;
   };
   expect(caughtUp('return')).toBeLessThan(ms(6000));
-  // Their turns come every 4 s from the start.
+  // Handoff runs every 4 s from the start, so next at 8 s.
   expect(caughtUp('interval')).toBeGreaterThanOrEqual(ms(8000));
   expect(caughtUp('interval')).toBeLessThan(ms(9000));
   expect(shipped({ mode: 'tunable' })).toMatchObject({ handOffAt: 'interval' });
 });
 
-describe('a system’s own number', () => {
-  it('stays, with all that belongs to it, and is named', () => {
+describe('asShipped with explicit settings', () => {
+  it('keeps a scenario’s own value and the related settings, and reports it as kept', () => {
     const scenario = own({ raft: { heartbeat: 70_000 } });
     expect(shipped({ scenario })).toMatchObject({
       heartbeat: 70_000,
       electionTimeoutMin: 150_000,
       reads: 'follower',
     });
-    expect(keptAsShipped(runOf({ scenario }))).toEqual([
+    expect(asShippedExceptions(runOf({ scenario }))).toEqual([
       { service: 'main', original: 'election', path: 'services.main.raft.heartbeat' },
     ]);
   });
 
-  it('stays when a hand has set it, in a built-in stage, too', () => {
+  it('keeps a value that the user set on a built-in scenario', () => {
     const settings = [{ path: 'services.main.dynamo.n', value: 4 }];
     expect(shipped({ mode: 'tunable', settings })).toMatchObject({ n: 4, stamp: 'client' });
   });
 
-  it('how many must agree is the user’s choice where the rule says so', () => {
+  it('keeps the user’s read and write levels in tunable mode', () => {
     const settings = [{ path: 'services.main.read', value: 'ALL' }];
     expect(shipped({ mode: 'tunable', settings })).toMatchObject({ read: 'ALL', n: 3 });
-    // More than three are waited for: there are as many copies as before.
+    // W = 4 needs more than the upstream three replicas, so N stays at 5.
     const four = [{ path: 'services.main.write', value: 4 }];
     expect(shipped({ mode: 'tunable', settings: four })).toMatchObject({ write: 4, n: 5 });
   });
 });
 
-test('anything but yes and no is refused', () => {
+test('asShipped rejects a value that is not a boolean', () => {
   const run = runOf({ settings: [{ path: 'asShipped', value: 3 }] });
   expect(resolveScenario(run)).toMatchObject({
     problem: { kind: 'wrong-type', path: 'asShipped' },
   });
 });
 
-/** Two machines that hear nobody; one loses power a second after it has confirmed a payment. */
+/** Two isolated hosts, one of which loses power a second after acknowledging a payment. */
 const POWER: Scenario = {
   ...own({ mode: 'ap', hosts: ['worli', 'bkc'] }),
   hosts: mumbai.hosts.map((host) => ({ ...host, disk: { kind: 'constant', micros: 4000 } })),
@@ -172,16 +175,16 @@ const POWER: Scenario = {
   ],
 };
 
-test('as shipped, a machine that loses power forgets what it confirmed at ONE', () => {
-  const told = (settings: Run['settings']): unknown[] =>
+test('with asShipped, a host that loses power forgets a write it acknowledged at ONE', () => {
+  const outcomes = (settings: Run['settings']): unknown[] =>
     simulated(runOf({ scenario: POWER, settings }), ms(8000)).history.map(
       ({ outcome, data, seen }) => [outcome, data ?? seen?.data],
     );
-  expect(told([])).toEqual([
+  expect(outcomes([])).toEqual([
     ['ok', 450],
     ['ok', 450],
   ]);
-  expect(told([AS_SHIPPED])).toEqual([
+  expect(outcomes([AS_SHIPPED])).toEqual([
     ['ok', 450],
     ['ok', 600],
   ]);

@@ -1,4 +1,4 @@
-/** Why each message was sent: the step that made it, and what began its chain. */
+/** Tests each message's recorded cause: the step that sent it, and the event that started its chain. */
 import { expect, test } from 'vitest';
 import {
   beginningOf,
@@ -18,7 +18,7 @@ const TIMERS: readonly (RaftTimer | DynamoTimer)[] = [
   'anti-entropy',
 ];
 
-/** All messages of a run in which a city is cut off, as they were when the run ended. */
+/** Runs the island-cut scenario for 15 s and returns all its messages in their final state. */
 function messagesOf(mode: Mode) {
   const flights: Flight[] = [];
   const observer: Observer = { clone: () => observer, sent: (flight) => void flights.push(flight) };
@@ -29,7 +29,7 @@ function messagesOf(mode: Mode) {
 }
 
 test.each<Mode>(['cp', 'ap'])(
-  'under %s each message follows from one that arrived before, back to a request or a timer',
+  'under %s, every message traces back through delivered messages to a client request or a timer',
   (mode) => {
     const { flights, simulation } = messagesOf(mode);
     const arrivals = new Map(

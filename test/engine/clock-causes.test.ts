@@ -1,8 +1,8 @@
-/** What a wrong clock can do is told as a clock's doing, under Raft and under last writer wins; a bug stays one. */
+/** Checks that violations caused by bad clocks are attributed to skew, and those caused by bugs to the bug. */
 import { describe, expect, test } from 'vitest';
 import type {
   Intervention,
-  RaftWritten,
+  RaftScenarioSettings,
   Scenario,
   ServiceSettings,
 } from '../../src/engine/index.ts';
@@ -19,7 +19,7 @@ interface Clocks {
   readonly acts: readonly Intervention[];
 }
 
-/** Three copies joined pairwise; Asha is beside the first, Ravi beside the second. */
+/** Returns the measures of a run on three fully connected replicas, with Asha at the first and Ravi at the second. */
 function measured({ drifts = [], offsets = [], service, acts }: Clocks) {
   const fibre = (a: string, b: string) =>
     ({ id: `${a}-${b}`, a, b, latency: { kind: 'constant', micros: ms(5) } }) as const;
@@ -47,10 +47,10 @@ function measured({ drifts = [], offsets = [], service, acts }: Clocks) {
   return simulated(runOf({ scenario }), ms(12_000)).measures();
 }
 
-describe('leases of Raft', () => {
+describe('Raft leases', () => {
   const ALONE = ['worli-bkc', 'worli-vashi'];
-  /** Worli leads, and is cut off at 3 s; Ravi pays as soon as the others have a leader, then Asha looks. */
-  const read = (raft: RaftWritten, drifts: readonly number[], more: Intervention[] = []) =>
+  /** The leader, Worli, is isolated at 3 s. Ravi pays once the others have a new leader, then Asha reads. */
+  const read = (raft: RaftScenarioSettings, drifts: readonly number[], more: Intervention[] = []) =>
     measured({
       drifts,
       service: {
@@ -75,7 +75,7 @@ describe('leases of Raft', () => {
   test.each([
     ['the leader’s clock is slow', SLOW_LEADER],
     ['the others’ clocks are fast', [0, 500_000, 450_000]],
-  ])('%s beyond the bound: the clock is the cause', (_, drifts) => {
+  ])('when %s beyond the drift bound, violations are attributed to clock skew', (_, drifts) => {
     const shift = drifts === SLOW_LEADER ? [] : [pay(ms(3780), 'ravi', 1), check(ms(3870), 'asha')];
     const { violations } = read({}, drifts, shift);
     expect(violations.length).toBeGreaterThan(0);
@@ -84,19 +84,19 @@ describe('leases of Raft', () => {
     }
   });
 
-  test('within the bound nothing is old, unless the bound is ignored: a bug', () => {
+  test('drift within the bound causes no stale read, unless an injected bug ignores the bound', () => {
     const wide = { driftBound: 400_000 };
     expect(read(wide, SLOW_LEADER).verdict).toBe('ok');
     const { violations } = read({ ...wide, bug: 'lease-with-drifting-clock' }, SLOW_LEADER);
     expect(violations.map(({ cause }) => cause.kind)).toEqual(['bug']);
   });
 
-  test('a leader that never asks is a bug, whatever the clocks do', () => {
+  test('a leader that skips ReadIndex is reported as a bug, even when its clock drifts', () => {
     const { violations } = read({ bug: 'read-without-read-index' }, SLOW_LEADER);
     expect(violations.map(({ cause }) => cause.kind)).toEqual(['bug']);
   });
 
-  test('a clock that is set wrong stamps nothing here and ends no lease', () => {
+  test('clock offsets, unlike drift, cause no violation', () => {
     const skew = (host: string, offset: number): Intervention => ({
       kind: 'skew',
       at: ms(2900),
@@ -127,14 +127,14 @@ describe('last writer wins', () => {
     ['set wrong', { offsets: [-ms(10_000)] }],
     ['slow', { drifts: [-500_000] }],
     ['fast', { drifts: [0, 500_000, 500_000] }],
-  ])('a clock that is %s loses what came later', (_, clocks) => {
+  ])('a clock that is %s causes violations and lost writes, attributed to skew', (_, clocks) => {
     const { violations, lostWrites } = measured({ ...clocks, service: BLIND, acts: asked });
     expect(violations.length).toBeGreaterThan(0);
     expect(new Set(violations.map(({ cause }) => cause.kind))).toEqual(new Set(['skew']));
     expect(new Set(lostWrites.map(({ cause }) => cause))).toEqual(new Set(['skew']));
   });
 
-  test('with right clocks nothing is lost', () => {
+  test('loses no write when the clocks are correct', () => {
     expect(measured({ service: BLIND, acts: asked })).toMatchObject({
       verdict: 'ok',
       lostWrites: [],

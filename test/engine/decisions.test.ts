@@ -1,4 +1,4 @@
-/** Decisions and lists as settings, a max-register, and a workload that writes the time. */
+/** Tests timeline entries and lists as setting targets, the max-register join, and the `writesTime` workload. */
 import { describe, expect, test } from 'vitest';
 import { simulate } from '../../src/cli/simulate.ts';
 import { simulateRun } from '../../src/cli/report.ts';
@@ -6,13 +6,13 @@ import { ENGINE_REVISION, resolveScenario, respelledRun } from '../../src/engine
 import type { Run, Scenario, Setting } from '../../src/engine/index.ts';
 import type { TimelineEntry } from '../../src/engine/scenario/types.ts';
 import { decodeLink, encodeLink } from '../../src/share/link.ts';
-import { strategiesNaming } from '../../src/store/draft/strategies.ts';
-import { A_OFF, CITIES, balancesOf, stageOf } from './paytm/stories.ts';
+import { renameInStrategies } from '../../src/store/editor/strategies.ts';
+import { A_OFF, CITIES, balancesOf, threeCityScenario } from './paytm/random-runs.ts';
 import { ms } from './runs.ts';
 
 const KEYS = 'services.main.keys.state';
 const board: Scenario = {
-  ...stageOf({
+  ...threeCityScenario({
     main: {
       mode: 'ap',
       switchable: true,
@@ -58,32 +58,32 @@ describe('a timeline entry with an id', () => {
     ...board,
     timeline: [...entries, writes(4000, 'a', 1)],
   });
-  const story: Scenario = {
+  const scripted: Scenario = {
     ...having({ ...toCp, id: 'to-cp', by: 'operator' }),
     strategies: { 'hands-off': [{ path: 'timeline.to-cp.off', value: true }] },
     invariants: [{ name: 'converged', promisedIn: ['hands-off'] }],
   };
 
-  test('runs as it does without one, and not at all when it is off', () => {
-    expect(hashOf(story)).toBe(hashOf(having(toCp)));
-    expect(hashOf(story, { strategy: 'hands-off' })).toBe(hashOf(having()));
-    expect(hashOf(story)).not.toBe(hashOf(having()));
+  test('has the same effect as one without an id, and no effect when switched off', () => {
+    expect(hashOf(scripted)).toBe(hashOf(having(toCp)));
+    expect(hashOf(scripted, { strategy: 'hands-off' })).toBe(hashOf(having()));
+    expect(hashOf(scripted)).not.toBe(hashOf(having()));
   });
 
-  test('is moved past later entries by --set, and taken back by a link', async () => {
+  test('can be moved past later entries by --set, and switched off by a link’s setting', async () => {
     const hash = async (run: Run, ...options: string[]) => {
       const printed = await simulate([`#${linkOf(run)}`, '--json', ...options]);
       return JSON.parse(typeof printed === 'string' ? printed : printed.text).traceHash;
     };
     const moved = hashOf(having({ ...toCp, at: ms(6000) }));
-    expect(moved).not.toBe(hashOf(story));
-    expect(await hash(runOf(story), '--set', 'timeline.to-cp.at=6s')).toBe(moved);
-    expect(await hash(runOf(story, { 'timeline.to-cp.off': true }))).toBe(hashOf(having()));
+    expect(moved).not.toBe(hashOf(scripted));
+    expect(await hash(runOf(scripted), '--set', 'timeline.to-cp.at=6s')).toBe(moved);
+    expect(await hash(runOf(scripted, { 'timeline.to-cp.off': true }))).toBe(hashOf(having()));
   });
 
-  test('keeps the promise of a strategy that takes it back, until a setting puts it in again', () => {
+  test('voids the guarantee of a strategy that switches it off, if a setting switches it back on', () => {
     const isPromised = (more = {}) =>
-      played(story, { strategy: 'hands-off', ...more }).report.invariants[0]!.promised;
+      played(scripted, { strategy: 'hands-off', ...more }).report.invariants[0]!.promised;
     expect([isPromised(), isPromised({ 'timeline.to-cp.off': false })]).toEqual([true, false]);
   });
 
@@ -96,12 +96,12 @@ describe('a timeline entry with an id', () => {
       'unknown-reference',
       'timeline.0.service',
     ],
-  ])('is refused with %j', (settings, kind, path) => {
-    expect(problemOf(story, settings)).toMatchObject({ kind, path });
+  ])('rejects the settings %j', (settings, kind, path) => {
+    expect(problemOf(scripted, settings)).toMatchObject({ kind, path });
   });
 });
 
-describe('a list as a value', () => {
+describe('a list as a setting value', () => {
   const MEMBERS = 'services.main.raft.members';
   const voting = (value: string[]): Scenario => ({
     ...board,
@@ -119,7 +119,7 @@ describe('a list as a value', () => {
     invariants: [{ name: 'linearizable', promisedIn: ['few'] }],
   });
 
-  test('of a strategy decides which side of a partition is served, and keeps its promise', () => {
+  test('sets the Raft voters in a strategy, which decides the available side and keeps the guarantee', () => {
     const served = (member: string) => {
       const { simulation, report } = played(voting([member]), { strategy: 'few' });
       expect(report.invariants[0]!.promised).toBe(true);
@@ -131,24 +131,24 @@ describe('a list as a value', () => {
     ]);
   });
 
-  test('is not changed by a setting of one of its items', () => {
+  test('is not mutated when a setting overrides one of its items', () => {
     const scenario = voting(['a']);
     expect(problemOf(scenario, { strategy: 'few', [`${MEMBERS}.0`]: 'b' })).toBeNull();
     expect(scenario).toEqual(voting(['a']));
   });
 
-  test('has its items checked, respelled and renamed', () => {
+  test('has its items validated, normalised and renamed', () => {
     expect(problemOf(voting(['a', 'z']), { strategy: 'few' })).toMatchObject({
       path: `${MEMBERS}.1`,
     });
     expect(respelledRun(runOf(voting(['A', ' b'])))).toEqual(runOf(voting(['a', 'b'])));
-    const renamed = strategiesNaming(voting(['a', 'b']), 'hosts', (id) =>
+    const renamed = renameInStrategies(voting(['a', 'b']), 'hosts', (id) =>
       id === 'a' ? null : 'x',
     );
     expect(renamed).toEqual(voting(['x']));
   });
 
-  test('is kept by a link', () => {
+  test('round-trips through a link', () => {
     const run = runOf(board, { [MEMBERS]: ['a', 'b'] });
     expect(decodeLink(linkOf(run))).toMatchObject({ value: { run } });
   });
@@ -174,21 +174,21 @@ describe('join: greatest', () => {
     expect(report.invariants[0]!.breaches).toBe(0);
   });
 
-  test.each(['cp', 'ap', 'tunable'])('lets no write lower the value under %s', (mode) => {
+  test.each(['cp', 'ap', 'tunable'])('never lets a write lower the value under %s', (mode) => {
     const scenario = { ...board, timeline: [writes(2000, 'b', 3), writes(3000, 'a', 2)] };
     const { simulation } = played(scenario, { ...GREATEST, 'services.main.mode': mode });
     expect(simulation.history.map(({ outcome }) => outcome)).toEqual(['ok', 'ok']);
     expect(balancesOf(simulation, 'main')).toEqual([3, 3, 3]);
   });
 
-  test('is for boards only', () => {
+  test('is rejected for a key that is not a board', () => {
     expect(problemOf(board, { ...GREATEST, [`${KEYS}.kind`]: 'wallet' })).toMatchObject({
       path: `${KEYS}.join`,
     });
   });
 });
 
-describe('a workload that writes the time', () => {
+describe('a workload with writesTime', () => {
   const WORKLOAD = 'clients.0.workload';
   const times = { gapMin: ms(300), gapMax: ms(700), start: 0, end: ms(5000) };
   const writing = {
@@ -205,7 +205,7 @@ describe('a workload that writes the time', () => {
   };
 
   test.each(['last-writer', 'greatest'])(
-    'leaves the millisecond of its last write under %s',
+    'leaves the time of its last write, in ms, on every replica under %s',
     (join) => {
       const { simulation } = played(rider, { [`${KEYS}.join`]: join });
       const last = Math.floor(simulation.history.at(-1)!.invokedAt / 1000);
@@ -218,7 +218,7 @@ describe('a workload that writes the time', () => {
     ['blind', { [`${WORKLOAD}.blind`]: false }],
     ['payMax', { [`${WORKLOAD}.payMax`]: 5 }],
     ['blind', { [`${WORKLOAD}.removeShare`]: 0.5, [`${KEYS}.join`]: 'greatest' }],
-  ])('is refused at %s with %j', (field, settings) => {
+  ])('is rejected at the field %s with the settings %j', (field, settings) => {
     expect(problemOf(rider, settings)).toMatchObject({ path: `${WORKLOAD}.${field}` });
   });
 });

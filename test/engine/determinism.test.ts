@@ -1,9 +1,9 @@
-/** A run is data, and every rule meets the same weather. */
+/** Checks that runs are deterministic, and that every mode sees the same random draws. */
 import { array, assert, integer, property } from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Mode, Run, Simulation } from '../../src/engine/index.ts';
-import type { Drawn } from '../../src/engine/kernel/draws.ts';
+import type { RecordedDraw } from '../../src/engine/kernel/random.ts';
 
 const MODES: readonly Mode[] = ['cp', 'ap', 'tunable'];
 const SECOND = 1_000_000;
@@ -25,8 +25,8 @@ function ended(simulation: Simulation, end = END): string {
   return simulation.traceHash();
 }
 
-describe.each(MODES)('under %s', (mode) => {
-  test('two runs of the same data have the same hash, at every second', () => {
+describe.each(MODES)('determinism under %s', (mode) => {
+  test('two simulations of the same run have the same hash at every second', () => {
     const [first, second] = [createSimulation(crowd(mode, 3)), createSimulation(crowd(mode, 3))];
     for (let at = SECOND; at <= END; at += SECOND) {
       expect(ended(first, at)).toBe(ended(second, at));
@@ -34,13 +34,13 @@ describe.each(MODES)('under %s', (mode) => {
     expect(first.measures()).toEqual(second.measures());
   });
 
-  test('another seed is another run', () => {
+  test('a different seed gives a different hash', () => {
     expect(ended(createSimulation(crowd(mode, 3)), SECOND)).not.toBe(
       ended(createSimulation(crowd(mode, 4)), SECOND),
     );
   });
 
-  test('a fork that changes nothing changes nothing: hash, history and measures', () => {
+  test('a clone taken at any time ends with the same hash, history and measures', () => {
     const straight = createSimulation(crowd(mode, 5), { notes: true });
     const forks: Simulation[] = [];
     assert(
@@ -54,7 +54,7 @@ describe.each(MODES)('under %s', (mode) => {
     );
     const hash = ended(straight);
     expect(forks.length).toBeGreaterThan(5);
-    // Latest first: a fork that leaked into another would show in the ones that follow.
+    // Run the latest clone first, so that state leaking between clones shows in the earlier ones.
     for (const fork of forks.toReversed()) {
       expect(ended(fork)).toBe(hash);
       expect(fork.history).toEqual(straight.history);
@@ -63,7 +63,7 @@ describe.each(MODES)('under %s', (mode) => {
     }
   });
 
-  test('however the time is cut into steps, the run is the same', () => {
+  test('the hash does not depend on the step sizes passed to runUntil', () => {
     const hash = ended(createSimulation(crowd(mode, 6)), 15 * SECOND);
     assert(
       property(array(integer({ min: 1, max: 400_000 }), { minLength: 40 }), (steps) => {
@@ -76,13 +76,13 @@ describe.each(MODES)('under %s', (mode) => {
   });
 });
 
-test('the same weather under every rule, draw by draw, and the same arrivals', () => {
-  const weather = MODES.map((mode) => {
+test('every mode gets the same random draws and the same client requests', () => {
+  const byMode = MODES.map((mode) => {
     const drawn = new Map<string, number>();
     const simulation = createSimulation(crowd(mode, 9), {
-      recorder: ({ purpose, key, value }: Drawn) => {
+      recorder: ({ purpose, key, value }: RecordedDraw) => {
         const name = `${purpose} ${key.join()}`;
-        // A key is drawn alike however often it is drawn.
+        // Drawing the same key again must give the same value.
         expect(drawn.get(name) ?? value).toBe(value);
         drawn.set(name, value);
       },
@@ -97,7 +97,7 @@ test('the same weather under every rule, draw by draw, and the same arrivals', (
     }));
     return { drawn, asked };
   });
-  const [cp, ap, tunable] = weather;
+  const [cp, ap, tunable] = byMode;
   for (const other of [ap!, tunable!]) {
     const shared = [...cp!.drawn].filter(([key]) => other.drawn.has(key));
     expect(shared.length).toBeGreaterThan(1000);
@@ -106,7 +106,7 @@ test('the same weather under every rule, draw by draw, and the same arrivals', (
   }
 });
 
-test('an intervention that changes nothing is refused, and the run does not notice', () => {
+test('no-op, past and invalid interventions are rejected and leave the run unchanged', () => {
   const simulation = createSimulation(crowd('ap', 1));
   simulation.runUntil(SECOND);
   const refused = simulation.intervene({ kind: 'heal', at: SECOND + 1, fibres: ['harbour'] });

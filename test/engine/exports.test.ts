@@ -1,21 +1,24 @@
-/** Programs written against a release keep working: no value that the engine exported goes away. */
+/** Checks backward compatibility: no value that a release of the engine exported may be removed. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import * as engine from '../../src/engine/index.ts';
 import { ms, runOf } from './runs.ts';
 
-/** By commit, the exported names of each `typeof`. */
+/** The exported names of each release, keyed by commit and then by `typeof`. */
 const RELEASED: Record<string, Record<string, string[]>> = JSON.parse(
   readFileSync(new URL('released-exports.json', import.meta.url), 'utf8'),
 );
 
-test.each(Object.entries(RELEASED))('every value that %s exported is still there', (_, byType) => {
-  const now = new Map(Object.entries(engine).map(([name, value]) => [name, typeof value]));
-  const lost = Object.entries(byType).flatMap(([type, names]) =>
-    names.filter((name) => now.get(name) !== type),
-  );
-  expect(lost).toEqual([]);
-});
+test.each(Object.entries(RELEASED))(
+  'every value exported by release %s is still exported with the same type',
+  (_, byType) => {
+    const now = new Map(Object.entries(engine).map(([name, value]) => [name, typeof value]));
+    const lost = Object.entries(byType).flatMap(([type, names]) =>
+      names.filter((name) => now.get(name) !== type),
+    );
+    expect(lost).toEqual([]);
+  },
+);
 
 test('decide pays out of a balance, and declines an overdraft', () => {
   expect(engine.decide({ kind: 'pay', amount: 70 }, 70)).toBe(0);

@@ -1,4 +1,4 @@
-/** What the measures say of blocks, holds, pauses and clocks, on whole runs of the stage `mumbai`. */
+/** Tests the measures under blocks, holds, pauses and clock skew, on whole runs of the `mumbai` scenario. */
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Intervention, Simulation } from '../../src/engine/index.ts';
@@ -26,14 +26,14 @@ const pairs = (kind: PairKind, ms: number, ...list: [string, string][]): Interve
   at: ms * MS,
   pairs: list,
 });
-/** Between one host and all others, both ways. */
+/** Returns the directed pairs between `host` and every other host, in both directions. */
 const allOf = (host: string): [string, string][] =>
   HOSTS.filter((other) => other !== host).flatMap((other): [string, string][] => [
     [host, other],
     [other, host],
   ]);
 
-/** Under AP, repaired by nothing but what the test waits for. */
+/** Runs under AP with read repair off, and anti-entropy off unless `antiEntropyMs` is given. */
 function play(acts: readonly Intervention[], until: number, antiEntropyMs = 0): Simulation {
   const simulation = createSimulation({
     scenario: 'mumbai',
@@ -50,14 +50,14 @@ function play(acts: readonly Intervention[], until: number, antiEntropyMs = 0): 
   return simulation;
 }
 
-/** The cause of the only contradiction. */
+/** Asserts that the run has exactly one violation, and returns its cause. */
 function causeOf(simulation: Simulation): unknown {
   const { violations } = simulation.measures();
   expect(violations).toHaveLength(1);
   return violations[0]!.cause;
 }
 
-test('block: the copy died between two hosts, and the cause says which', () => {
+test('block: a stale read’s cause names the pair of hosts between which the write was dropped', () => {
   const simulation = play(
     [pairs('block', 1900, ['nariman-point', 'andheri']), pay(2000, 'asha'), check(2300, 'ravi')],
     3000,
@@ -68,7 +68,7 @@ test('block: the copy died between two hosts, and the cause says which', () => {
   expect(died.every(({ from, to }) => from === NARIMAN && to === ANDHERI)).toBe(true);
 });
 
-test('block: a host that nobody hears gets nothing sent, and the block is the cause', () => {
+test('block: a stale read is attributed to the block even if no write was sent to the isolated host', () => {
   const simulation = play(
     [pairs('block', 1000, ...allOf('andheri')), pay(2500, 'asha'), check(2800, 'ravi')],
     3500,
@@ -81,7 +81,7 @@ test('block: a host that nobody hears gets nothing sent, and the block is the ca
   });
 });
 
-test('hold: the copy waited where it had arrived, and is no longer missing once released', () => {
+test('hold: a stale read is attributed to the held message, and reads are fresh after the release', () => {
   const acts = [
     pairs('hold', 1900, ['nariman-point', 'andheri']),
     pay(2000, 'asha'),
@@ -92,13 +92,13 @@ test('hold: the copy waited where it had arrived, and is no longer missing once 
   const simulation = play(acts, 3500);
   const cause = causeOf(simulation) as { lag: number };
   expect(cause).toMatchObject({ kind: 'lag', waited: 'held' });
-  // It arrived within 50 ms, and waited until Ravi was answered at about 2,302 ms.
+  // The write arrived within 50 ms, and was held until Ravi's reply at about 2,302 ms.
   expect(cause.lag).toBeGreaterThan(240 * MS);
   expect(cause.lag).toBeLessThan(300 * MS);
   expect(simulation.history.at(-1)!.seen?.data).toBe(500);
 });
 
-test('pause: what came in first is answered first, and the copy behind it is late', () => {
+test('pause: a read queued ahead of a write is stale, and is attributed to the pause', () => {
   const simulation = play(
     [
       { kind: 'pause', at: 1995 * MS, host: 'andheri' },
@@ -111,7 +111,7 @@ test('pause: what came in first is answered first, and the copy behind it is lat
   expect(causeOf(simulation)).toMatchObject({ kind: 'lag', waited: 'paused' });
 });
 
-test('skew: a payment loses to one that was over before it began', () => {
+test('skew: a payment is lost to one that completed before it began', () => {
   const simulation = play(
     [
       { kind: 'skew', at: 1500 * MS, host: 'andheri', offset: 10_000 * MS },
@@ -129,7 +129,7 @@ test('skew: a payment loses to one that was over before it began', () => {
   ]);
 });
 
-test('a paused replica is not live: who asks it counts neither as received nor as sticky', () => {
+test('a request to a paused replica counts toward neither total nor sticky availability', () => {
   const paused = play(
     [{ kind: 'pause', at: 1500 * MS, host: 'nariman-point' }, pay(2000, 'asha')],
     4000,
@@ -146,11 +146,11 @@ test('a paused replica is not live: who asks it counts neither as received nor a
     4000,
   );
   const one = { answered: 1, closed: 1 };
-  // Received once the host went on; her own replica was not live when she asked.
+  // The request was received after the resume, but Asha's replica was not live when she sent it.
   expect(resumed.measures().formal).toEqual({ total: one, sticky: none, majority: one });
 });
 
-test('who is blocked from most of the others reaches no majority', () => {
+test('a request counts toward majority availability only if its replica can reach a majority', () => {
   const reach = (...list: [string, string][]): number =>
     play([pairs('block', 1500, ...list), pay(2000, 'asha')], 4000).measures().formal.majority
       .closed;
@@ -160,7 +160,7 @@ test('who is blocked from most of the others reaches no majority', () => {
   expect(reach(...out('worli', 'bkc', 'vashi'))).toBe(0);
 });
 
-test('nothing converges while a pair is held; afterwards it counts from the release', () => {
+test('replicas do not converge while messages are held, and converge soon after the release', () => {
   const held = [pairs('hold', 1500, ...allOf('andheri')), pay(2000, 'asha')];
   expect(play(held, 8000).measures().convergedAt).toBeNull();
   const released = play([...held, pairs('release', 8000, ...allOf('andheri'))], 12_000);
@@ -169,7 +169,7 @@ test('nothing converges while a pair is held; afterwards it counts from the rele
   expect(convergedAt).toBeLessThan(9000 * MS);
 });
 
-test('a paused replica owes nothing until it resumes', () => {
+test('a paused replica is excluded from agreement, and catches up when it resumes', () => {
   const paused: Intervention[] = [
     { kind: 'pause', at: 1500 * MS, host: 'andheri' },
     pay(2000, 'asha'),
@@ -180,7 +180,7 @@ test('a paused replica owes nothing until it resumes', () => {
   expect(resumed.held(ANDHERI, 'wallet')?.data).toBe(500);
 });
 
-test('a roaming phone asks its new host from there, across a cut, and counts where it was when it asked', () => {
+test('a moved client uses its new host across a partition, and each request counts for the site it came from', () => {
   const simulation = play(
     [
       { kind: 'cut', at: 1400 * MS, fibres: ['mahim-causeway', 'dadar-sion-rail', 'harbour'] },
@@ -201,6 +201,6 @@ test('a roaming phone asks its new host from there, across a cut, and counts whe
     { answered: 2, closed: 2 },
     { answered: 1, closed: 1 },
   ]);
-  // Back home nobody has told her of what she paid there.
+  // Her original replica never received the payment she made in Andheri.
   expect(home!.seen?.data).toBe(600);
 });

@@ -1,9 +1,9 @@
-/** Every kind of intervention on whole runs: recorded, refused, replayed, cloned, and one weather. */
+/** Tests interventions on whole runs: recording, rejection, replay, cloning and random draws. */
 import * as fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Intervention, Mode, Run, Simulation } from '../../src/engine/index.ts';
-import type { Drawn } from '../../src/engine/kernel/draws.ts';
+import type { RecordedDraw } from '../../src/engine/kernel/random.ts';
 import { MUMBAI_FIBRES, MUMBAI_SITES } from '../../src/engine/scenario/library/mumbai.ts';
 import { decodeLink, encodeLink } from '../../src/share/link.ts';
 
@@ -16,8 +16,8 @@ const FORK_EVERY = process.env['PROVE'] ? 377_777 : 1_133_331;
 const FIBRES = MUMBAI_FIBRES.map(({ id }) => id);
 const HOSTS = MUMBAI_SITES.map(({ id }) => id);
 
-/** One of every kind, each with its opposite: what a day may bring. */
-const DAY: readonly Intervention[] = [
+/** A timeline with many kinds of fault, most of them later reversed. */
+const MIXED_FAULTS: readonly Intervention[] = [
   { kind: 'block', at: 2 * SECOND, pairs: [['bkc', 'worli']] },
   { kind: 'skew', at: 2.5 * SECOND, host: 'andheri', offset: -3 * SECOND },
   {
@@ -49,7 +49,7 @@ const DAY: readonly Intervention[] = [
   { kind: 'skew', at: 8 * SECOND, host: 'andheri', offset: 0 },
 ];
 
-function run(mode: Mode, interventions: readonly Intervention[] = DAY, seed = 4): Run {
+function run(mode: Mode, interventions: readonly Intervention[] = MIXED_FAULTS, seed = 4): Run {
   const scenario = 'mumbai-island-cut';
   return {
     scenario,
@@ -66,21 +66,21 @@ function ended(simulation: Simulation, at: number): string {
   return simulation.traceHash();
 }
 
-describe.each(MODES)('under %s', (mode) => {
-  test('a hand at its moment is the same run as one written down before', () => {
+describe.each(MODES)('interventions under %s', (mode) => {
+  test('applying interventions live gives the same run as scripting them in advance', () => {
     const scripted = createSimulation(run(mode));
-    const byHand = createSimulation(run(mode, []));
-    for (const act of DAY) {
-      byHand.runUntil(act.at - 1);
-      expect(byHand.intervene(act), `${act.kind} at ${act.at}`).toBeNull();
+    const live = createSimulation(run(mode, []));
+    for (const act of MIXED_FAULTS) {
+      live.runUntil(act.at - 1);
+      expect(live.intervene(act), `${act.kind} at ${act.at}`).toBeNull();
     }
-    expect(byHand.run.interventions).toEqual(DAY);
-    expect(ended(byHand, 15 * SECOND)).toBe(ended(scripted, 15 * SECOND));
-    expect(byHand.measures()).toEqual(scripted.measures());
-    expect(byHand.faults).toEqual(scripted.faults);
+    expect(live.run.interventions).toEqual(MIXED_FAULTS);
+    expect(ended(live, 15 * SECOND)).toBe(ended(scripted, 15 * SECOND));
+    expect(live.measures()).toEqual(scripted.measures());
+    expect(live.faults).toEqual(scripted.faults);
   });
 
-  test('a fork at any moment of such a day goes on alike', () => {
+  test('a clone taken at any point among the faults ends with the same hash and measures', () => {
     const straight = createSimulation(run(mode));
     const forks: Simulation[] = [];
     for (let at = 1.7 * SECOND; at < 9 * SECOND; at += FORK_EVERY) {
@@ -94,9 +94,9 @@ describe.each(MODES)('under %s', (mode) => {
     }
   });
 
-  test('each kind changes the run, and says so in the trace', () => {
+  test('each kind of fault changes the trace hash', () => {
     const calm = ended(createSimulation(run(mode, [])), 9 * SECOND);
-    const once = DAY.filter(
+    const once = MIXED_FAULTS.filter(
       ({ kind }) => !['release', 'unblock', 'resume', 'restart'].includes(kind),
     );
     const hashes = once.map((act) => ended(createSimulation(run(mode, [act])), 9 * SECOND));
@@ -104,7 +104,7 @@ describe.each(MODES)('under %s', (mode) => {
   });
 });
 
-test('what is in force can be read, and is left out where it is as the scenario has it', () => {
+test('simulation.faults lists the active faults and omits whatever is at its default', () => {
   const simulation = createSimulation(run('ap'));
   simulation.runUntil(SECOND);
   const none = { blocked: [], held: [], fibres: {}, hosts: {}, moved: {} };
@@ -134,7 +134,7 @@ test('what is in force can be read, and is left out where it is as the scenario 
   });
 });
 
-test('an act that changes nothing is refused, whatever it is', () => {
+test('an intervention of any kind is rejected if it would change nothing', () => {
   const simulation = createSimulation(run('ap', []));
   const at = 6 * SECOND;
   simulation.runUntil(at - 1);
@@ -153,7 +153,7 @@ test('an act that changes nothing is refused, whatever it is', () => {
     refused({ kind: off, at: now(), pairs });
     done({ kind: on, at: now(), pairs });
     refused({ kind: on, at: now(), pairs });
-    // The other way is another pair.
+    // Pairs are directed: the reverse direction is a separate pair.
     refused({ kind: off, at: now(), pairs: [['worli', 'bkc']] });
     done({ kind: on, at: now(), pairs: [...pairs, ['worli', 'bkc']] });
     done({ kind: off, at: now(), pairs });
@@ -186,11 +186,11 @@ test('an act that changes nothing is refused, whatever it is', () => {
   });
 });
 
-test('the same weather under every rule, on a day with everything', () => {
-  const weather = MODES.map((mode) => {
+test('every mode gets the same random draws and client requests, with many kinds of fault active', () => {
+  const byMode = MODES.map((mode) => {
     const drawn = new Map<string, number>();
     const simulation = createSimulation(run(mode), {
-      recorder: ({ purpose, key, value }: Drawn) => {
+      recorder: ({ purpose, key, value }: RecordedDraw) => {
         const name = `${purpose} ${key.join()}`;
         expect(drawn.get(name) ?? value).toBe(value);
         drawn.set(name, value);
@@ -206,7 +206,7 @@ test('the same weather under every rule, on a day with everything', () => {
     }));
     return { drawn, asked };
   });
-  const [cp, ap, tunable] = weather;
+  const [cp, ap, tunable] = byMode;
   for (const other of [ap!, tunable!]) {
     const shared = [...cp!.drawn].filter(([key]) => other.drawn.has(key));
     expect(shared.filter(([key]) => key.startsWith('flap')).length).toBeGreaterThan(0);
@@ -271,7 +271,7 @@ const anything: fc.Arbitrary<Intervention> = fc.oneof(
   fc.record({ kind: fc.constant('heal' as const), at, fibres: someFibres }),
 );
 
-test('any day, replayed from its link and forked anywhere: one hash, and every message accounted for', () => {
+test('with random faults, a clone and a link replay give the same hash, and every message is accounted for', () => {
   fc.assert(
     fc.property(
       fc.constantFrom(...MODES),
@@ -280,14 +280,14 @@ test('any day, replayed from its link and forked anywhere: one hash, and every m
       at,
       (mode, acts, seed, when) => {
         const ordered = acts.toSorted((a, b) => a.at - b.at);
-        const day = run(mode, ordered, seed);
-        const straight = createSimulation(day);
+        const faultyRun = run(mode, ordered, seed);
+        const straight = createSimulation(faultyRun);
         straight.runUntil(when);
         const fork = straight.clone();
         const hash = ended(straight, 15 * SECOND);
         expect(ended(fork, 15 * SECOND)).toBe(hash);
         expect(fork.measures()).toEqual(straight.measures());
-        const link = encodeLink({ run: day, playhead: 0 });
+        const link = encodeLink({ run: faultyRun, playhead: 0 });
         if (!link.ok) throw new Error(link.problem.kind);
         const decoded = decodeLink(link.value);
         if (!decoded.ok) throw new Error(decoded.problem.kind);
@@ -300,7 +300,7 @@ test('any day, replayed from its link and forked anywhere: one hash, and every m
   );
 });
 
-test('Raft keeps its word through any such day', () => {
+test('Raft stays linearizable under random faults', () => {
   fc.assert(
     fc.property(fc.array(anything, { minLength: 4, maxLength: 14 }), fc.nat(1000), (acts, seed) => {
       const ordered = acts.toSorted((a, b) => a.at - b.at);

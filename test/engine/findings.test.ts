@@ -1,10 +1,10 @@
-/** What `simulate` reports beyond the verdict: money, guarantees that have ended, requests that were left out. */
+/** Tests what `simulate` reports beyond the verdict: money, which guarantees apply, and skipped requests. */
 import { describe, expect, test } from 'vitest';
 import { casesOf, evaluate } from '../../src/engine/internal.ts';
 import { findingWarnings } from '../../src/cli/findings-text.ts';
 import { reportText } from '../../src/cli/text.ts';
 import type { Intervention, Run, Scenario } from '../../src/engine/index.ts';
-import { CLI_WORDS } from '../../src/words/cli/index.ts';
+import { CLI_WORDS } from '../../src/i18n/cli/index.ts';
 import { ms } from './runs.ts';
 import { changes, pays, reads, reported, triangle } from './small.ts';
 
@@ -15,8 +15,8 @@ const [KABIR, DIVYA, MEERA] = ['bank-delhi:kabir', 'bank-bengaluru:divya', 'bank
 const sends = (at: number, from: string, to: string, amount: number): Intervention =>
   changes(at, from.split(':')[1]!, { kind: 'act', name: 'pay-to', fields: { to, amount } }, from);
 const machines = (bank: string): string[] => [1, 2, 3].map((n) => `bank-${bank}-${n}`);
-/** The switch does not hear this bank. */
-const unheard = (kind: 'block' | 'unblock', at: number, bank: string): Intervention => ({
+/** Blocks or unblocks messages from this bank to the payment switch. */
+const bankToSwitch = (kind: 'block' | 'unblock', at: number, bank: string): Intervention => ({
   kind,
   at: ms(at),
   pairs: machines(bank).flatMap((host) =>
@@ -24,10 +24,10 @@ const unheard = (kind: 'block' | 'unblock', at: number, bank: string): Intervent
   ),
 });
 
-describe('money', () => {
-  const lostAnswer = [unheard('block', 2000, 'delhi'), sends(3000, DIVYA, KABIR, 450)];
+describe('money conservation', () => {
+  const lostAnswer = [bankToSwitch('block', 2000, 'delhi'), sends(3000, DIVYA, KABIR, 450)];
 
-  test('that is made is a breach, also when a bank is down at the end', () => {
+  test('money created from nothing is a breach, even if a bank is down at the end', () => {
     const down = machines('delhi').map((host): Intervention => ({
       kind: 'crash',
       at: ms(14_000),
@@ -43,17 +43,17 @@ describe('money', () => {
     expect(reportText(report, CLI_WORDS.en)).toMatch(/NOT conserved: ₹450 came from nowhere/);
   });
 
-  test('that is on its way is no breach', () => {
+  test('money in transit is not a breach', () => {
     const cut: Intervention = { kind: 'cut', at: ms(2000), fibres: ['bank-delhi-line'] };
     const { report } = reported('upi', [cut, sends(3000, DIVYA, KABIR, 450)], {}, 15_000);
     expect(report.money).toMatchObject({ onAccounts: 14_550, onTheWay: 450, made: 0 });
     expect(report.invariants.map(({ breaches }) => breaches)).toEqual([0, 0]);
   });
 
-  test('that is taken for a payment which has ended unpaid is gone, not on its way', () => {
+  test('a debit for a payment that has already failed counts as lost money, not as in transit', () => {
     const pairs = (hosts: string[]): [string, string][] =>
       hosts.flatMap((from) => machines('delhi').map((to): [string, string] => [from, to]));
-    // The first leader's debit is held up until the next leader has had it undone.
+    // Hold the first leader's debit until the next leader has reversed the payment.
     const leader = reported('upi', [], {}, 3000).simulation;
     const { host } = leader.replicas.find(
       ({ slot, service }) => service === 0 && leader.facts(slot)!.role === 'leader',
@@ -83,30 +83,38 @@ describe('money', () => {
   test.each([
     [5200, [{ account: KABIR, rupees: 200, balance: -200 }]],
     [5000, []],
-  ])('a saga that cancels a credit after its payee has paid Rs %i', (amount, spentCredits) => {
-    // Kabir's bank gives the credit unheard, is heard again in time for his own payment, and cancels after it.
-    const acts: Intervention[] = [
-      ...lostAnswer,
-      { kind: 'cut', at: ms(5000), fibres: ['bank-delhi-line'] },
-      unheard('unblock', 6000, 'delhi'),
-      { kind: 'heal', at: ms(25_000), fibres: ['bank-delhi-line'] },
-      sends(27_000, KABIR, MEERA, amount),
-    ];
-    const { report, simulation } = reported('upi', acts, under('saga'), 60_000);
-    expect(report.money).toMatchObject({ made: 0, spentCredits });
-    const spent = { measure: 'cancelledCreditSpent' } as const;
-    expect(evaluate(spent, simulation).value).toBe(spentCredits[0]?.rupees ?? 0);
-    expect(casesOf(spent, simulation).flatMap(({ listed }) => listed)).toMatchObject(
-      spentCredits.map(({ account, rupees }) => ({ key: account, amount: rupees })),
-    );
-    expect(simulation.flows!.payments()!.money!.spentCredits).toEqual(spentCredits);
-    const breaches = amount - 5000;
-    expect(report.invariants).toContainEqual({ name: 'not-below-zero', promised: false, breaches });
-    expect(/a saga has no isolation/.test(reportText(report, CLI_WORDS.en))).toBe(breaches > 0);
-  });
+  ])(
+    'reports an overdraft only if a saga cancels a credit that was already spent (payee pays Rs %i)',
+    (amount, spentCredits) => {
+      // Kabir's bank applies the credit but its reply is lost. It reconnects in time for Kabir's own payment, and
+      // then cancels the credit.
+      const acts: Intervention[] = [
+        ...lostAnswer,
+        { kind: 'cut', at: ms(5000), fibres: ['bank-delhi-line'] },
+        bankToSwitch('unblock', 6000, 'delhi'),
+        { kind: 'heal', at: ms(25_000), fibres: ['bank-delhi-line'] },
+        sends(27_000, KABIR, MEERA, amount),
+      ];
+      const { report, simulation } = reported('upi', acts, under('saga'), 60_000);
+      expect(report.money).toMatchObject({ made: 0, spentCredits });
+      const spent = { measure: 'cancelledCreditSpent' } as const;
+      expect(evaluate(spent, simulation).value).toBe(spentCredits[0]?.rupees ?? 0);
+      expect(casesOf(spent, simulation).flatMap(({ listed }) => listed)).toMatchObject(
+        spentCredits.map(({ account, rupees }) => ({ key: account, amount: rupees })),
+      );
+      expect(simulation.flows!.payments()!.money!.spentCredits).toEqual(spentCredits);
+      const breaches = amount - 5000;
+      expect(report.invariants).toContainEqual({
+        name: 'not-below-zero',
+        promised: false,
+        breaches,
+      });
+      expect(/a saga has no isolation/.test(reportText(report, CLI_WORDS.en))).toBe(breaches > 0);
+    },
+  );
 
   test.each(['saga', 'two-phase', 'growing'])(
-    'that is not there is insufficient under %s',
+    'a payment above the balance is declined as insufficient under %s',
     (flow) => {
       const { answers, report } = reported(
         'upi',
@@ -120,7 +128,7 @@ describe('money', () => {
   );
 });
 
-describe('a guarantee', () => {
+describe('guaranteed invariants', () => {
   const scenario: Scenario = triangle(
     { switchable: true, keys: { stock: { kind: 'ledger', join: 'merge' } } },
     {
@@ -169,12 +177,12 @@ describe('a guarantee', () => {
       [...ALWAYS, 'not-below-zero', 'no-double-spend'],
     ],
     ['with the mode of its strategy overridden', { ...under('vote'), mode: 'ap' }, [], ALWAYS],
-  ])('%s', (_, run, acts, expected) => {
+  ])('lists the invariants that are guaranteed %s', (_, run, acts, expected) => {
     const { invariants } = reported(scenario, acts, run).report;
     expect(invariants.filter(({ promised }) => promised).map(({ name }) => name)).toEqual(expected);
   });
 
-  test('that a plain wallet stays above zero is measured, too', () => {
+  test('not-below-zero is also measured for a plain wallet', () => {
     const wallet = triangle(
       { mode: 'cp' },
       { invariants: [{ name: 'not-below-zero', promisedIn: [] }] },
@@ -184,7 +192,7 @@ describe('a guarantee', () => {
   });
 });
 
-test('requests of a client that still waits are named, each one', () => {
+test('lists each request that was skipped because its client was still waiting for a reply', () => {
   const acts = [
     pays(1000, 'east', 1),
     reads(1000, 'east'),

@@ -1,20 +1,20 @@
-/** Flows that a scenario gives as tables: what they do in a partition, and which tables are refused. */
+/** Tests flows that a scenario defines as tables: their behaviour under a partition, and their validation. */
 import { describe, expect, test } from 'vitest';
 import { simulateRun } from '../../src/cli/report.ts';
-import { paymentsOf } from '../../src/engine/data/flow/record.ts';
-import type { FlowStage, FlowTable } from '../../src/engine/data/flow/table.ts';
-import * as named from '../../src/engine/data/flow/tables.ts';
-import { KINDS } from '../../src/engine/data/index.ts';
+import { paymentsOf } from '../../src/engine/datatypes/flow/record.ts';
+import type { FlowStage, FlowTable } from '../../src/engine/datatypes/flow/table.ts';
+import * as named from '../../src/engine/datatypes/flow/tables.ts';
+import { KINDS } from '../../src/engine/datatypes/index.ts';
 import { ENGINE_REVISION, parseScenario, respelledRun } from '../../src/engine/index.ts';
 import type { Change, Intervention, KeySettings, Run, Scenario } from '../../src/engine/index.ts';
 import { assign } from '../../src/engine/scenario/assign.ts';
 import { checkFlow } from '../../src/engine/scenario/flow-references.ts';
 import type { ServiceSettings } from '../../src/engine/scenario/types.ts';
-import { problemText } from '../../src/words/problems.ts';
-import { en } from '../../src/words/problems/en.ts';
-import { hiLatn } from '../../src/words/problems/hi-latn.ts';
-import { hi } from '../../src/words/problems/hi.ts';
-import { stageOf } from './paytm/stories.ts';
+import { problemText } from '../../src/i18n/problems.ts';
+import { en } from '../../src/i18n/problems/en.ts';
+import { hiLatn } from '../../src/i18n/problems/hi-latn.ts';
+import { hi } from '../../src/i18n/problems/hi.ts';
+import { threeCityScenario } from './paytm/random-runs.ts';
 import { ms } from './runs.ts';
 
 const [ASHA, RAVI] = ['near:asha', 'far:ravi'];
@@ -29,7 +29,7 @@ const bank = (host: string, key: string): ServiceSettings => ({
   raft,
 });
 
-/** The flow and Asha's bank are on the machine a, Ravi's bank on b. */
+/** Builds a scenario with the flow service and Asha's bank on host a, and Ravi's bank on host b. */
 function shop(keys: KeySettings, timeline: Intervention[] = [], more = {}): Scenario {
   const services: Scenario['services'] = {
     shop: {
@@ -43,8 +43,8 @@ function shop(keys: KeySettings, timeline: Intervention[] = [], more = {}): Scen
     far: bank('b', RAVI),
     ...more,
   };
-  const scenario = stageOf(services);
-  // Without shared parts, as a file is read.
+  const scenario = threeCityScenario(services);
+  // Round-trip through JSON to remove shared references, as reading a file would.
   return JSON.parse(
     JSON.stringify({ ...scenario, duration: ms(25_000), clients: [scenario.clients[0]], timeline }),
   );
@@ -111,13 +111,13 @@ function outbox(sending: FlowStage = {}, stages: FlowTable['stages'] = {}): Flow
   };
 }
 
-describe('while the payee’s bank is cut off', () => {
+describe('flows while the payee’s bank is partitioned', () => {
   const dualWrite = outbox(
     { timeout: ms(800), onTimeout: 'abandoned' },
     { abandoned: { reply: 'ok' } },
   );
 
-  test('an outbox answers at once, and delivers every credit after the repair', () => {
+  test('an outbox acknowledges at once and delivers every credit after the repair', () => {
     expect(played(shop(own(outbox()), [...PAYMENTS, ...CUT]))).toMatchObject({
       answers: ['ok', 'ok', 'ok'],
       stages: ['paid', 'paid', 'paid'],
@@ -126,7 +126,7 @@ describe('while the payee’s bank is cut off', () => {
     });
   });
 
-  test('a dual write gives the same answers and loses money, which a run without a cut does not show', () => {
+  test('a dual write acknowledges the same payments but loses money, and only under the partition', () => {
     expect(played(shop(own(dualWrite), [...PAYMENTS, ...CUT]))).toMatchObject({
       answers: ['ok', 'ok', 'ok'],
       stages: ['paid', 'abandoned', 'abandoned'],
@@ -136,7 +136,7 @@ describe('while the payee’s bank is cut off', () => {
     expect(played(shop(own(dualWrite), PAYMENTS)).breaches).toBe(0);
   });
 
-  test('a payment beyond the limit on the amount at risk takes the other way', () => {
+  test('a payment that exceeds the at-risk limit goes to the onExceeded stage', () => {
     const limited = (limit: object): FlowTable => ({
       ...outbox({ atRisk: true }),
       limit: { ...limit, onExceeded: 'refunding' },
@@ -148,7 +148,7 @@ describe('while the payee’s bank is cut off', () => {
     expect(answers({ each: 100 })).toEqual(['ok', 'returned', 'returned']);
   });
 
-  test('a call that goes on into the next stage times out there again', () => {
+  test('a call repeated in the next stage gets its own timeout', () => {
     const again = { call: ['credit'], timeout: ms(800), onOk: 'paid', onDeclined: 'refunding' };
     const twice = outbox(
       { ...again, onTimeout: 'again' },
@@ -169,7 +169,7 @@ test('the money invariant catches a table that refunds after a timeout without c
 });
 
 test.each(['payments', 'saga', 'two-phase'] as const)(
-  '%s runs as its table does in a file',
+  'the built-in %s kind runs identically to its table given in the scenario',
   (kind) => {
     const timeline = [...PAYMENTS, ...CUT];
     expect(played(shop(own(KINDS[kind].flow!), timeline)).hash).toBe(
@@ -178,13 +178,13 @@ test.each(['payments', 'saga', 'two-phase'] as const)(
   },
 );
 
-test('the named tables pass the checks of a scenario’s own', () => {
+test('the built-in flow tables pass the same validation as user-defined ones', () => {
   const { UPI, SAGA, HASTY, TWO_PHASE, TERMINAL, ORDERS } = named;
   for (const table of [UPI, SAGA, HASTY, TWO_PHASE, TERMINAL, ORDERS])
     expect(checkFlow(table, '')).toBeNull();
 });
 
-describe('a checkout that takes an item from a ledger, and then the money', () => {
+describe('a checkout flow that reserves an item from a ledger, then charges for it', () => {
   const item = { service: 'stock', key: 'phones' };
   const checkout: FlowTable = {
     request: 'pay',
@@ -214,7 +214,7 @@ describe('a checkout that takes an item from a ledger, and then the money', () =
   const buys = (at: number, amount: number) => asks(at, { kind: 'pay', amount });
 
   test.each(['cp', 'ap'] as const)(
-    'gives the item back under %s, after a later order has taken one',
+    'releases the item of an unpaid order under %s, even after a later order reserved another',
     (mode) => {
       const orders = [buys(3000, 5000), buys(6500, 100), buys(20_000, 100), buys(22_000, 100)];
       const run = played(shop(own(checkout), [...orders, ...CUT], store(mode)));
@@ -227,13 +227,13 @@ describe('a checkout that takes an item from a ledger, and then the money', () =
     },
   );
 
-  test('is refused if the ledger has a limit, which it would pass by', () => {
+  test('is rejected if the ledger has a limit, which the flow would bypass', () => {
     expect(parseScenario(shop(own(checkout), [], store('ap', { limit: 1 })))).toMatchObject({
       problem: { kind: 'not-served', path: `${FLOW}.calls.reserve` },
     });
   });
 
-  test('an undo wins over its take, whether it overtakes it or meets it in a merge', () => {
+  test('an undo cancels its take, whether it arrives first or the two are merged', () => {
     const { initial, change, join } = KINDS.ledger;
     const take = { kind: 'act', name: 'take', fields: { amount: 1 } } as const;
     const undone = change(
@@ -247,7 +247,7 @@ describe('a checkout that takes an item from a ledger, and then the money', () =
   });
 });
 
-describe('a table is refused with the path and the cause', () => {
+describe('an invalid flow table is rejected with its path and problem kind', () => {
   function problemOf(path: string, value: unknown) {
     const scenario = shop(own(outbox()));
     assign(scenario, `${FLOW}.${path}`, value as string);
@@ -285,25 +285,30 @@ describe('a table is refused with the path and the cause', () => {
     expect(problemOf(path, value)).toMatchObject({ kind, path: `${FLOW}.${at}` });
   });
 
-  test('only the kind flow has one, and it must', () => {
+  test('a table is required for the flow kind and forbidden for other kinds', () => {
     for (const keys of [{ kind: 'flow' }, { kind: 'saga', flow: outbox() }] as const)
       expect(parseScenario(shop(keys))).toMatchObject({ problem: { path: FLOW } });
   });
 
-  test.each([en, hiLatn, hi])('in language %#', (words) => {
-    const sentence = (path: string, value: string): string => {
-      const problem = problemOf(path, value)!;
-      return problemText(words, { ...problem, field: problem.path });
-    };
-    expect(sentence('stages.refunding.onOk', 'sending')).toMatch(
-      /refunding\.onOk .*“sending”.*backoff/,
-    );
-    expect(sentence('calls.credit.service', 'near')).toMatch(/credit: .*“near”.*“far:ravi”.*give/);
-    expect(sentence('start', 'takin')).toMatch(/start: .*stage.*“takin”.*taking, sending/);
-  });
+  test.each([en, hiLatn, hi])(
+    'the error message names the path and the bad value in language %#',
+    (words) => {
+      const sentence = (path: string, value: string): string => {
+        const problem = problemOf(path, value)!;
+        return problemText(words, { ...problem, field: problem.path });
+      };
+      expect(sentence('stages.refunding.onOk', 'sending')).toMatch(
+        /refunding\.onOk .*“sending”.*backoff/,
+      );
+      expect(sentence('calls.credit.service', 'near')).toMatch(
+        /credit: .*“near”.*“far:ravi”.*give/,
+      );
+      expect(sentence('start', 'takin')).toMatch(/start: .*stage.*“takin”.*taking, sending/);
+    },
+  );
 });
 
-test('names of stages and calls may be typed in another letter case', () => {
+test('stage and call names are normalised for case and surrounding spaces', () => {
   const typed = outbox({ call: ['Credit'], onOk: ' PAID' });
   expect(respelledRun(runOf(shop(own(typed))))).toEqual(runOf(shop(own(outbox()))));
 });

@@ -1,4 +1,4 @@
-/** The stage `india`: what each of its cuts does to messages, refusals and copies. */
+/** Tests how each named cut of the `india` scenario affects routing, availability and replica state. */
 import { describe, expect, test } from 'vitest';
 import type { OperationRecord } from '../../src/engine/history/history.ts';
 import { createSimulation } from '../../src/engine/scenario/create.ts';
@@ -36,7 +36,7 @@ const levels = (level: string): Run['settings'] => [
   { path: 'services.main.write', value: level },
 ];
 
-/** Travel times of the messages now under way between two racks, and the fibres they take. */
+/** Returns the travel time and route of each message now in flight between two hosts. */
 function between(
   simulation: Simulation,
   from: string,
@@ -52,8 +52,8 @@ function between(
     }));
 }
 
-describe('only Mumbai-Delhi is cut', () => {
-  test('messages go round by Bengaluru and take 27.5 ms longer, as modelled', () => {
+describe('with only the Mumbai-Delhi link cut', () => {
+  test('messages are rerouted via Bengaluru and take 27.5 ms longer', () => {
     const simulation = createSimulation(run('ap', 'mumbai-delhi-line'));
     const travel = (from: number): { micros: number; via: Set<string> } => {
       const seen: { micros: number; via: string }[] = [];
@@ -74,10 +74,10 @@ describe('only Mumbai-Delhi is cut', () => {
     expect((after.micros - before.micros) / 1000).toBeCloseTo(25 + 22.5 - 20, 0);
   });
 
-  test.each(['cp', 'ap', 'tunable'] as const)('under %s nothing is refused', (mode) => {
+  test.each(['cp', 'ap', 'tunable'] as const)('no request fails under %s', (mode) => {
     const { history } = played(run(mode, 'mumbai-delhi-line'));
     expect(history.filter(({ outcome }) => outcome === 'failed')).toEqual([]);
-    // What was under way when the cable was cut may have been lost with it; later nothing is.
+    // Only requests in flight around the time of the cut may time out.
     const lost = history.filter(({ outcome }) => outcome === 'unknown');
     for (const { invokedAt } of lost) {
       expect(invokedAt).toBeGreaterThan(10 * SECOND - 250_000);
@@ -86,11 +86,11 @@ describe('only Mumbai-Delhi is cut', () => {
   });
 });
 
-describe('Delhi is off', () => {
+describe('with Delhi partitioned', () => {
   const settled = ({ history }: Simulation): readonly OperationRecord[] =>
     history.filter(({ invokedAt, finishedAt }) => invokedAt > 11 * SECOND && finishedAt > 0);
 
-  test('QUORUM: five of nine answer in Mumbai and Bengaluru, three of nine refuse in Delhi', () => {
+  test('QUORUM succeeds in Mumbai and Bengaluru, and fails in Delhi with three of the five replicas needed', () => {
     const after = settled(played(run('tunable', 'delhi-off', { settings: levels('QUORUM') })));
     for (const record of after) {
       const refused = placeOf(record) === 'delhi';
@@ -103,7 +103,7 @@ describe('Delhi is off', () => {
     expect(new Set(after.map(placeOf))).toEqual(new Set(['mumbai', 'delhi', 'bengaluru']));
   });
 
-  test('LOCAL_QUORUM: everybody is answered, and the cities tell different stories', () => {
+  test('LOCAL_QUORUM succeeds in every city, and the cities diverge', () => {
     const of = run('tunable', 'delhi-off', { settings: levels('LOCAL_QUORUM') });
     const simulation = played(of);
     expect(settled(simulation).every(({ outcome }) => outcome === 'ok')).toBe(true);
@@ -115,18 +115,17 @@ describe('Delhi is off', () => {
     const keys = Object.keys(simulation.scenario.services['main']!.initial);
     const differ = keys.filter((key) => valueIn('mumbai-1', key) !== valueIn('delhi-1', key));
     expect(differ.length).toBeGreaterThan(keys.length / 2);
-    // Delhi's writes wait in Mumbai for nobody, and Mumbai's for Delhi: hints.
     expect(simulation.measures().verdict).toBe('violated');
   });
 
-  test('EACH_QUORUM and ALL answer nobody', () => {
+  test('EACH_QUORUM and ALL fail in every city', () => {
     for (const level of ['EACH_QUORUM', 'ALL']) {
       const after = settled(played(run('tunable', 'delhi-off', { settings: levels(level) })));
       expect(new Set(after.map(({ outcome }) => outcome))).toEqual(new Set(['failed']));
     }
   });
 
-  test('right, or nothing: Delhi refuses, the other two decide', () => {
+  test('CP fails requests in Delhi and serves the other two cities', () => {
     const after = settled(played(run('cp', 'delhi-off')));
     const outcomes = (place: string): Set<string | null> =>
       new Set(after.filter((record) => placeOf(record) === place).map(({ outcome }) => outcome));
@@ -136,7 +135,7 @@ describe('Delhi is off', () => {
   });
 });
 
-test('one rack: nobody who does not use it notices', () => {
+test('isolating one rack affects only the requests sent to it', () => {
   const after = played(run('cp', 'one-rack')).history.filter(
     ({ invokedAt }) => invokedAt > 11 * SECOND && invokedAt < 29 * SECOND,
   );
@@ -146,7 +145,7 @@ test('one rack: nobody who does not use it notices', () => {
   }
 });
 
-test('a phone in every city and in Indore pays and checks from one wallet', () => {
+test('clients in the three cities and in Indore all pay from the same wallet', () => {
   const acts: Intervention[] = india.clients.map(({ id }, index) => ({
     kind: 'invoke',
     at: (index + 2) * SECOND,

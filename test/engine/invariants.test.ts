@@ -1,4 +1,4 @@
-/** What a scenario may promise, and when a run has broken it. */
+/** Tests counting the breaches of a scenario's invariants. */
 import { expect, test } from 'vitest';
 import { breaches } from '../../src/engine/index.ts';
 import type { Mode } from '../../src/engine/index.ts';
@@ -16,12 +16,12 @@ function brokenBy(mode: Mode, until: number, quiet: boolean) {
   };
 }
 
-test('Raft keeps every promise while a city is cut off, and once it is back', () => {
+test('Raft breaches no invariant during a partition or after its repair', () => {
   expect(brokenBy('cp', CUT_OFF, false)).toEqual({ linearizable: 0, spentTwice: 0, apart: 0 });
   expect(brokenBy('cp', HEALED, true)).toEqual({ linearizable: 0, spentTwice: 0, apart: 0 });
 });
 
-test('Dynamo spends money twice; its copies owe agreement only once all is well', () => {
+test('Dynamo double-spends under a partition, and divergence is a breach only once the run is quiet', () => {
   const cut = brokenBy('ap', CUT_OFF, false);
   expect(cut.spentTwice).toBeGreaterThan(0);
   expect(cut.linearizable).toBeGreaterThan(cut.spentTwice);

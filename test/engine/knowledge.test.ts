@@ -1,10 +1,10 @@
-/** Copies are held to the same answer by the very changes that they have taken in. */
+/** Checks the invariant that replicas which have merged the same changes show the same value. */
 import { expect, test } from 'vitest';
 import type { ReplicaView } from '../../src/engine/kernel/ports.ts';
-import { Knowledge } from '../../src/engine/measure/knowledge.ts';
+import { CrdtConsistencyMeter } from '../../src/engine/measure/crdt-consistency.ts';
 import type { World } from '../../src/engine/measure/world.ts';
 import type { VersionVector } from '../../src/engine/causality/version-vector.ts';
-import { markOf } from '../../src/engine/protocol/dynamo/joining.ts';
+import { mergeHashOf } from '../../src/engine/protocol/dynamo/crdt-versions.ts';
 
 const world = {
   merges: () => true,
@@ -13,9 +13,9 @@ const world = {
   slots: [{ service: 0 }, { service: 0 }],
 } as unknown as World;
 
-/** A copy that has taken in these changes and shows this. */
-function copy(merged: VersionVector, data: number): ReplicaView {
-  const value = { id: 1, data, mark: markOf(merged) };
+/** Returns a fake replica that has merged the changes in `merged` and holds `data`. */
+function fakeReplica(merged: VersionVector, data: number): ReplicaView {
+  const value = { id: 1, data, mark: mergeHashOf(merged) };
   const protocol = {
     held: () => value,
     versions: () => [{ key: 'likes', value, stamp: [1, 0], merged }],
@@ -23,26 +23,29 @@ function copy(merged: VersionVector, data: number): ReplicaView {
   return { protocol, state: {} } as unknown as ReplicaView;
 }
 
-function unlike(...copies: readonly ReplicaView[]): Knowledge['unlike'] {
-  const knowledge = new Knowledge(world);
+function unlike(...copies: readonly ReplicaView[]): CrdtConsistencyMeter['unlike'] {
+  const knowledge = new CrdtConsistencyMeter(world);
   for (const [slot, view] of copies.entries()) knowledge.stepped(slot, slot, view);
   return knowledge.unlike;
 }
 
-/** Two that have one mark: among some hundred thousand there are. */
-function alikeByMark(): readonly [VersionVector, VersionVector] {
+/** Finds two version vectors whose hashes (`markOf`) collide, which takes a few hundred thousand tries. */
+function collidingVectors(): readonly [VersionVector, VersionVector] {
   const seen = new Map<number, VersionVector>();
   for (let time = 1; ; time++) {
     const merged = [time, time * time];
-    const other = seen.get(markOf(merged));
+    const other = seen.get(mergeHashOf(merged));
     if (other) return [other, merged];
-    seen.set(markOf(merged), merged);
+    seen.set(mergeHashOf(merged), merged);
   }
 }
 
-test('who knows the same and shows something else breaks the promise; who knows another thing does not', () => {
-  const [one, other] = alikeByMark();
-  expect(markOf(one)).toBe(markOf(other));
-  expect(unlike(copy(one, 5), copy(other, 6))).toBeNull();
-  expect(unlike(copy(one, 5), copy([...one], 6))).toMatchObject({ at: 1, slots: [0, 1] });
+test('replicas with different values are flagged only if their version vectors are equal, not on a hash collision', () => {
+  const [one, other] = collidingVectors();
+  expect(mergeHashOf(one)).toBe(mergeHashOf(other));
+  expect(unlike(fakeReplica(one, 5), fakeReplica(other, 6))).toBeNull();
+  expect(unlike(fakeReplica(one, 5), fakeReplica([...one], 6))).toMatchObject({
+    at: 1,
+    slots: [0, 1],
+  });
 });

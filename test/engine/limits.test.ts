@@ -1,12 +1,15 @@
-/** A refusal by a limit of the system is a failure that names the limit; only a lack of funds is an answer. */
+/**
+ * A request that hits a system limit fails and names the limit. Only insufficient funds count as a valid reply
+ * (declined).
+ */
 import { describe, expect, test } from 'vitest';
 import { findingWarnings } from '../../src/cli/findings-text.ts';
-import { KINDS } from '../../src/engine/data/index.ts';
-import type { Kind } from '../../src/engine/data/record.ts';
+import { KINDS } from '../../src/engine/datatypes/index.ts';
+import type { Kind } from '../../src/engine/datatypes/record.ts';
 import { parseScenario } from '../../src/engine/index.ts';
 import type { Change } from '../../src/engine/index.ts';
 import type { KeySettings } from '../../src/engine/scenario/types.ts';
-import { CLI_WORDS } from '../../src/words/cli/index.ts';
+import { CLI_WORDS } from '../../src/i18n/cli/index.ts';
 import { changes, isolation, pays, reads, reported, triangle } from './small.ts';
 
 const merged = (keys: KeySettings, initial = 900) =>
@@ -33,14 +36,14 @@ test('a payment beyond the partition limit fails and costs availability; one bey
   expect(report.reasons).toEqual({ 'partition-limit': 2, insufficient: 1 });
 });
 
-test('one payment above the partition limit fails in a whole network too', () => {
+test('a single payment above the partition limit fails even without a partition', () => {
   const acts = [pays(1000, 'north', 251), pays(2000, 'north', 250)];
   const { answers } = reported(merged({ kind: 'ledger', limit: 250 }), acts);
   expect(answers).toEqual(['failed partition-limit', 'ok']);
 });
 
 test.each(['wallet', 'ledger'] as const)(
-  'a plain %s checks a payment, but no negative add',
+  'a plain %s declines an overdrawing payment, but accepts an overdrawing negative add',
   (kind) => {
     const { simulation, answers } = reported(triangle({ mode: 'cp', keys: { stock: { kind } } }), [
       pays(2000, 'east', 901),
@@ -53,32 +56,35 @@ test.each(['wallet', 'ledger'] as const)(
 );
 
 describe.each<KeySettings>([{ kind: 'ledger', limit: 'share' }, { kind: 'shares' }])(
-  'shared out as $kind',
+  'stock split into per-replica shares, as $kind',
   (keys) => {
-    test('what exceeds a share fails, what exceeds the whole is declined', () => {
+    test('a payment above the local share fails, and one above the total is declined', () => {
       const { answers } = reported(merged(keys), [pays(100, 'east', 301), pays(200, 'east', 901)]);
       expect(answers).toEqual(['failed share-limit', 'declined insufficient']);
     });
 
-    test.each(['ap', 'cp'] as const)('no negative add takes it below zero under %s', (mode) => {
-      const scenario = merged(keys);
-      scenario.services['main']!.mode = mode;
-      const { simulation, answers } = reported(scenario, [
-        ...['north', 'east', 'west'].map((client) => adds(900, client, -300)),
-        ...['north', 'east', 'west'].map((client) => adds(5000, client, -1)),
-        reads(9000, 'west'),
-      ]);
-      expect(answers.slice(0, 6)).toEqual([
-        ...Array.from({ length: 3 }, () => 'ok'),
-        ...Array.from({ length: 3 }, () => 'declined insufficient'),
-      ]);
-      expect(simulation.history.at(-1)!.seen!.data).toBe(0);
-    });
+    test.each(['ap', 'cp'] as const)(
+      'negative adds cannot take the total below zero under %s',
+      (mode) => {
+        const scenario = merged(keys);
+        scenario.services['main']!.mode = mode;
+        const { simulation, answers } = reported(scenario, [
+          ...['north', 'east', 'west'].map((client) => adds(900, client, -300)),
+          ...['north', 'east', 'west'].map((client) => adds(5000, client, -1)),
+          reads(9000, 'west'),
+        ]);
+        expect(answers.slice(0, 6)).toEqual([
+          ...Array.from({ length: 3 }, () => 'ok'),
+          ...Array.from({ length: 3 }, () => 'declined insufficient'),
+        ]);
+        expect(simulation.history.at(-1)!.seen!.data).toBe(0);
+      },
+    );
   },
 );
 
 test.each([{}, { join: 'last-writer' as const }])(
-  'shares that do not merge are refused',
+  'the shares kind is rejected unless its join is merge',
   (join) => {
     expect(parseScenario(triangle({ keys: { stock: { kind: 'shares', ...join } } }))).toMatchObject(
       {
@@ -88,19 +94,22 @@ test.each([{}, { join: 'last-writer' as const }])(
   },
 );
 
-test.each(['ap', 'cp'] as const)('a full page names its size limit under %s', (mode) => {
-  const scenario = merged({ kind: 'text' }, 0);
-  scenario.services['main']!.mode = mode;
-  const writes = [1, 2, 3, 4, 5, 6].map((n) =>
-    changes(n * 1000, 'east', act('write', { text: 'a'.repeat(100) })),
-  );
-  const { simulation, report, answers } = reported(scenario, writes);
-  expect(answers.slice(4)).toEqual(['ok', 'failed size-limit']);
-  expect(simulation.history.at(-1)!.reply!.limit).toBe(500);
-  expect(findingWarnings(report, CLI_WORDS.en)).toEqual([
-    'Size limit reached: stock holds at most 500 entries, and 1 more failed.',
-  ]);
-});
+test.each(['ap', 'cp'] as const)(
+  'a write to a full text fails and reports the size limit under %s',
+  (mode) => {
+    const scenario = merged({ kind: 'text' }, 0);
+    scenario.services['main']!.mode = mode;
+    const writes = [1, 2, 3, 4, 5, 6].map((n) =>
+      changes(n * 1000, 'east', act('write', { text: 'a'.repeat(100) })),
+    );
+    const { simulation, report, answers } = reported(scenario, writes);
+    expect(answers.slice(4)).toEqual(['ok', 'failed size-limit']);
+    expect(simulation.history.at(-1)!.reply!.limit).toBe(500);
+    expect(findingWarnings(report, CLI_WORDS.en)).toEqual([
+      'Size limit reached: stock holds at most 500 entries, and 1 more failed.',
+    ]);
+  },
+);
 
 const PAY: Change = { kind: 'pay', amount: 1 };
 const PAY_TO = act('pay-to', { to: 'bank:b', amount: 1 });
@@ -114,7 +123,7 @@ test.each<[keyof typeof KINDS, number, (n: number) => Change]>([
   ['two-phase', 1000, () => PAY_TO],
   ['set', 500, (n) => act('add', { item: `item ${n}` })],
   ['text', 500, () => act('write', { text: 'a' })],
-])('a %s takes %i entries, and then names that limit', (name, limit, changeOf) => {
+])('a %s accepts %i entries, then reports its size limit', (name, limit, changeOf) => {
   const kind: Kind = KINDS[name];
   let content = kind.initial(name === 'ledger' ? 5000 : 0);
   for (let id = 1; id <= limit; id++)

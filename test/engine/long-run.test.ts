@@ -1,4 +1,4 @@
-/** Snapshots keep an hour's run within bounds: its logs, and what is on its disks. */
+/** Checks that Raft snapshots keep the log and the on-disk journal bounded over a one-hour run. */
 import { expect, test } from 'vitest';
 import { createSimulation, ENGINE_REVISION } from '../../src/engine/index.ts';
 import type { Run, Simulation, Workload } from '../../src/engine/index.ts';
@@ -9,7 +9,7 @@ const SECOND = 1_000_000;
 const HOUR = 3600 * SECOND;
 const AFTER = 200;
 
-/** Three copies that seldom beat, so that nearly every event of the hour is somebody's payment. */
+/** A one-hour run on three replicas with rare heartbeats, so that nearly every event is a payment. */
 function hour(snapshotAfter: number): Run {
   const hosts = mumbai.hosts.slice(0, 3).map(({ id }) => id);
   const raft = {
@@ -39,7 +39,7 @@ function hour(snapshotAfter: number): Run {
   return { scenario, settings: [], seed: 7, interventions: [], engineRevision: ENGINE_REVISION };
 }
 
-/** The longest log and journal that any copy ever had, looked at every minute. */
+/** Returns the maximum log length, journal length and applied index of any replica, sampled every minute. */
 function most(simulation: Simulation): { entries: number; records: number; applied: number } {
   const seen = { entries: 0, records: 0, applied: 0 };
   for (let at = 0; at <= HOUR; at += 60 * SECOND) {
@@ -54,17 +54,17 @@ function most(simulation: Simulation): { entries: number; records: number; appli
   return seen;
 }
 
-test('the log of an hour is no longer than that of some minutes, and nor is the journal', () => {
+test('snapshots bound the Raft log and journal over a one-hour run without changing its history', () => {
   const short = createSimulation(hour(AFTER));
   const bounded = most(short);
   expect(bounded.applied).toBeGreaterThan(10 * AFTER);
-  // It is shortened by the step after the one that made it too long.
+  // Compaction happens one step after the log exceeds the threshold, hence the slack.
   expect(bounded.entries).toBeLessThanOrEqual(AFTER + 2);
   expect(bounded.records).toBeLessThanOrEqual(AFTER + 4);
 
   const long = createSimulation(hour(1_000_000));
   expect(most(long).entries).toBeGreaterThan(10 * AFTER);
-  // Dropping the past changes nothing that anybody is told.
+  // Compaction is invisible to clients.
   expect(short.history).toEqual(long.history);
   expect(short.traceHash()).toBe(long.traceHash());
 });

@@ -1,4 +1,4 @@
-/** Loss on the cables, as databases meet it: over TCP it costs time, and seldom an answer. */
+/** Tests packet loss on links: over TCP it adds latency but rarely fails a request. */
 import { describe, expect, test } from 'vitest';
 import { createSimulation, ENGINE_REVISION, overall } from '../../src/engine/index.ts';
 import type { Measures, Mode, Scenario } from '../../src/engine/index.ts';
@@ -6,8 +6,8 @@ import type { Measures, Mode, Scenario } from '../../src/engine/index.ts';
 const MS = 1000;
 const TOWNS = ['surat', 'nashik', 'pune'];
 
-/** Three towns 8 ms from each other; in each live three customers with 900 ms of patience. */
-function stage(mode: Mode, loss: number, transport: 'tcp' | 'datagram'): Scenario {
+/** Three sites 8 ms apart, each with three clients whose deadline is 900 ms. */
+function lossyScenario(mode: Mode, loss: number, transport: 'tcp' | 'datagram'): Scenario {
   const people = TOWNS.flatMap((town) => [1, 2, 3].map((n) => ({ town, n })));
   return {
     version: 1,
@@ -47,7 +47,7 @@ function stage(mode: Mode, loss: number, transport: 'tcp' | 'datagram'): Scenari
 }
 
 function measured(mode: Mode, loss: number, transport: 'tcp' | 'datagram' = 'tcp'): Measures {
-  const scenario = stage(mode, loss, transport);
+  const scenario = lossyScenario(mode, loss, transport);
   const run = { scenario, settings: [], seed: 11, interventions: [] };
   const simulation = createSimulation({ ...run, engineRevision: ENGINE_REVISION });
   simulation.runUntil(scenario.duration);
@@ -63,20 +63,20 @@ describe.each(['cp', 'tunable'] as const)('2 % loss under %s', (mode) => {
     measured(mode, 0.02, 'datagram'),
   ];
 
-  test('leaves nearly all answered, the middle where it was, and makes the tail longer', () => {
+  test('over TCP, barely affects availability and median latency, but raises p99', () => {
     expect(answered(calm)).toBe(1);
     expect(answered(lossy)).toBeGreaterThan(0.998);
     expect(lossy.latency.write.p50).toBeLessThan(calm.latency.write.p50! + 5 * MS);
-    // Heartbeats tell of a gap: few have to wait for the time-out.
+    // Heartbeats expose a lost packet early, so few messages wait for the retransmission timeout.
     expect(lossy.latency.write.p99).toBeGreaterThan(calm.latency.write.p99! + 20 * MS);
   });
 
-  test('takes answers where messages are datagrams', () => {
+  test('over datagrams, lowers availability below 99 percent', () => {
     expect(answered(gone)).toBeLessThan(0.99);
   });
 });
 
-test('a read that is old because a message had to be sent again is old for its lateness', () => {
+test('stale reads caused by retransmission are attributed to lag', () => {
   const { violations, staleReads } = measured('ap', 0.1);
   expect(staleReads).toBeGreaterThan(10);
   expect(new Set(violations.map(({ cause }) => cause.kind))).toEqual(new Set(['lag']));

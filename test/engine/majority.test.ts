@@ -1,6 +1,6 @@
 /**
- * "Whoever can reach a majority is answered" counts those who decide: who votes under Raft, also after a
- * change in mid-run, and who keeps the key under Dynamo. A right system is never found to break it.
+ * Majority availability counts a majority of the voters under Raft, including after a membership change, and of
+ * the key's replicas under Dynamo. A correct system must always satisfy it.
  */
 import { describe, expect, test } from 'vitest';
 import type { Intervention, Scenario, ServiceSettings } from '../../src/engine/index.ts';
@@ -10,7 +10,7 @@ import { check, ISLAND, ms, pay, runOf, simulated } from './runs.ts';
 const SOUTH = ['nariman-point', 'worli'];
 const EACH = 250;
 
-/** From 2 s on the south is cut off; when all know it, both phones pay and check again and again. */
+/** Partitions the south at 2 s. From 4 s, once the cut is detected, both clients alternately pay and read. */
 function cutOff(service: Partial<ServiceSettings>, timeline: readonly Intervention[] = []) {
   const main: ServiceSettings = { ...mumbai.services['main']!, ...service };
   const cut: Intervention = { kind: 'cut', at: ms(2000), fibres: ISLAND };
@@ -35,24 +35,27 @@ function cutOff(service: Partial<ServiceSettings>, timeline: readonly Interventi
   return { formal, south: of('asha'), north: of('ravi'), simulation };
 }
 
-describe('under Raft a majority of those who vote', () => {
-  test('two of three voters decide, though three of five copies are elsewhere', () => {
+describe('majority availability under Raft counts only voters', () => {
+  test('the side with two of three voters is available, though it has only two of five replicas', () => {
     const { formal, south, north } = cutOff({ raft: { members: [...SOUTH, 'vashi'] } });
     expect([south, north]).toEqual([1, 0]);
     expect(formal.majority).toEqual({ answered: 12, closed: 12 });
     expect(formal.total).toEqual({ answered: 12, closed: 24 });
   });
 
-  test.each(['joint', 'single-server'] as const)('%s: also of those named in mid-run', (way) => {
-    const hosts = [...SOUTH, 'vashi'];
-    const named: Intervention = { kind: 'members', at: ms(1000), service: 'main', hosts };
-    const { formal, south, north } = cutOff({ raft: { membership: way } }, [named]);
-    expect([south, north]).toEqual([1, 0]);
-    expect(formal.majority).toEqual({ answered: 12, closed: 12 });
-  });
+  test.each(['joint', 'single-server'] as const)(
+    '%s: counts the voters set by a membership change during the run',
+    (way) => {
+      const hosts = [...SOUTH, 'vashi'];
+      const named: Intervention = { kind: 'members', at: ms(1000), service: 'main', hosts };
+      const { formal, south, north } = cutOff({ raft: { membership: way } }, [named]);
+      expect([south, north]).toEqual([1, 0]);
+      expect(formal.majority).toEqual({ answered: 12, closed: 12 });
+    },
+  );
 
-  test('while both groups have to agree, a majority of one is none', () => {
-    // Named once the south is off: the leader of the north takes up a change that it cannot end.
+  test('during joint consensus, a majority of only one configuration does not count', () => {
+    // The change comes after the cut, so the north's leader starts it but cannot complete it.
     const hosts = [...SOUTH, 'bkc'];
     const named: Intervention = { kind: 'members', at: ms(3000), service: 'main', hosts };
     const { formal, south, north, simulation } = cutOff({}, [named]);
@@ -63,12 +66,12 @@ describe('under Raft a majority of those who vote', () => {
   });
 });
 
-describe('under Dynamo a majority of those who keep the key', () => {
+describe('majority availability under Dynamo counts only the key’s replicas', () => {
   test.each([
     { dynamo: { n: 3 } },
     { dynamo: { coordinator: 'outside' as const } },
     { dynamo: { n: 1 } },
-  ])('%o', ({ dynamo }) => {
+  ])('with %o', ({ dynamo }) => {
     const levels = { mode: 'tunable', read: 'QUORUM', write: 'QUORUM', dynamo } as const;
     const { formal, south, north, simulation } = cutOff(levels);
     const [keepers] = simulation.deciders('main', 'wallet', []);

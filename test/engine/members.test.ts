@@ -1,7 +1,7 @@
-/** Who decides is changed in the timeline of a scenario, and by whoever acts on a run. */
+/** Tests Raft membership changes, from a scenario's timeline and as live interventions. */
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
-import type { Intervention, RaftWritten, Simulation } from '../../src/engine/index.ts';
+import type { Intervention, RaftScenarioSettings, Simulation } from '../../src/engine/index.ts';
 import type { RaftState } from '../../src/engine/protocol/raft/state.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { ISLAND, ms, pay, runOf } from './runs.ts';
@@ -17,8 +17,12 @@ const members = (at: number, hosts: string[]): Intervention => ({
   hosts,
 });
 
-/** The island city is cut off from 4 s on; before that somebody may have changed who decides. */
-function cutOff(raft: RaftWritten, timeline: Intervention[], interventions: Intervention[] = []) {
+/** Partitions the island city at 4 s, after any membership changes in `timeline`, then has both clients pay. */
+function cutOff(
+  raft: RaftScenarioSettings,
+  timeline: Intervention[],
+  interventions: Intervention[] = [],
+) {
   const main = mumbai.services['main']!;
   const scenario = {
     ...mumbai,
@@ -38,14 +42,14 @@ const outcomes = ({ history }: Simulation) => history.map(({ outcome }) => outco
 const groupsOf = ({ replicas }: Simulation) =>
   replicas.map(({ state }) => (state as RaftState).configuration.groups);
 
-test('with all five the north decides; with the south and one more, the south does', () => {
+test('the north is available if all five replicas vote, and the south if it has two of three voters', () => {
   expect(outcomes(cutOff({}, []))).toEqual(['failed', 'ok']);
   // Asha is in the south, Ravi in the north.
   expect(outcomes(cutOff({ members: [...SOUTH, 'bkc'] }, []))).toEqual(['ok', 'failed']);
 });
 
 test.each(['joint', 'single-server'] as const)(
-  '%s: an act of the timeline moves it',
+  '%s: a membership change in the timeline changes which side is available',
   (membership) => {
     const raft = { members: [...SOUTH, 'bkc'], membership };
     const simulation = cutOff(raft, [members(ms(2000), ALL)]);
@@ -54,7 +58,7 @@ test.each(['joint', 'single-server'] as const)(
   },
 );
 
-test('one that decides alone stays in office, whoever else is silent', () => {
+test('a sole voter remains leader when all other replicas crash', () => {
   const others = ALL.filter((id) => id !== 'bkc');
   const silent = others.map((host): Intervention => ({ kind: 'crash', at: ms(3000), host }));
   const simulation = cutOff({}, [members(ms(2000), ['bkc']), ...silent]);
@@ -65,7 +69,7 @@ test('one that decides alone stays in office, whoever else is silent', () => {
   expect(before.facts(bkc)).toMatchObject({ role: 'leader', term });
 });
 
-test('whoever acts on a run may do it, too, and what would change nothing is refused', () => {
+test('a live membership change is applied and replays, and a no-op or unknown host is rejected', () => {
   const simulation = createSimulation(runOf({}));
   simulation.runUntil(ms(2000));
   expect(simulation.intervene(members(ms(2001), ALL))).toEqual({ kind: 'changes-nothing' });
@@ -73,7 +77,6 @@ test('whoever acts on a run may do it, too, and what would change nothing is ref
   expect(simulation.intervene(members(ms(2001), NORTH))).toBeNull();
   simulation.runUntil(ms(4000));
   expect(groupsOf(simulation)).toEqual(ALL.map(() => [[2, 3, 4]]));
-  // From its data the same run comes out again.
   const again = createSimulation(simulation.run);
   again.runUntil(ms(4000));
   expect(again.traceHash()).toBe(simulation.traceHash());

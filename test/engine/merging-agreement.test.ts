@@ -1,4 +1,4 @@
-/** Replicas of data that merges come to hold every change, whatever crashes and whoever stamps. */
+/** Checks that CRDT replicas converge despite crashes and client-side timestamps. */
 import { expect, test } from 'vitest';
 import type { Intervention, Simulation } from '../../src/engine/index.ts';
 import { ms } from './runs.ts';
@@ -7,13 +7,13 @@ import { isolation, pays, reported, triangle } from './small.ts';
 const held = (run: Simulation) => run.replicas.map(({ slot }) => run.held(slot, 'stock')!.data);
 
 test.each(['ledger', 'counter'] as const)(
-  'a %s whose coordinator crashes before its disk has a change is the same everywhere',
+  'a %s converges when its coordinator crashes before persisting a change',
   (kind) => {
     const scenario = triangle({ keys: { stock: { kind, join: 'merge' } } });
     for (const host of scenario.hosts) host.disk = { kind: 'constant', micros: ms(200) };
     for (const client of scenario.clients) client.deadline = ms(500);
     const { simulation } = reported(scenario, [
-      // Only east hears of west's payment, and only east could hear of the one that north forgets.
+      // Only east receives west's payment, and only east could receive the one that north loses in its crash.
       isolation('block', 100, 'north', ['west']),
       pays(500, 'west', 20),
       isolation('block', 950, 'east', ['west']),
@@ -22,12 +22,12 @@ test.each(['ledger', 'counter'] as const)(
       isolation('block', 1150, 'north'),
       { kind: 'restart', at: ms(1200), host: 'north' },
       pays(2000, 'north', 7),
-      // North and east come to the same version vector, each by a join of its own.
+      // North and east reach the same version vector through separate merges.
       isolation('unblock', 3000, 'north', ['west']),
       isolation('unblock', 6500, 'east', ['north']),
       isolation('unblock', 9000, 'east', ['west']),
     ]);
-    // The Rs 100 were never acknowledged, and never left its coordinator.
+    // The Rs 100 payment was never acknowledged and never left its coordinator.
     expect(held(simulation)).toEqual([873, 873, 873]);
   },
 );

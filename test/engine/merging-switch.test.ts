@@ -1,4 +1,4 @@
-/** Data that merges, through changes of the rule: what was confirmed is there, whoever was cut off. */
+/** Checks that acknowledged CRDT writes survive mode switches, whichever replica was partitioned. */
 import { expect, test } from 'vitest';
 import { ENGINE_REVISION, SYSTEMS, createSimulation, missingIn } from '../../src/engine/index.ts';
 import type { Intervention, Mode, Run, Scenario, Simulation } from '../../src/engine/index.ts';
@@ -6,10 +6,10 @@ import { ms } from './runs.ts';
 
 const merging = SYSTEMS.find(({ scenario }) => scenario.name === 'merging')!.scenario;
 const { hosts } = merging.services['shared']!;
-/** Whom people at each host are. */
+/** The client at each host, in slot order. */
 const FRIENDS = ['meera', 'kabir', 'divya'];
 const CABLES = ['mumbai-delhi', 'mumbai-bengaluru', 'delhi-bengaluru'];
-/** Those of each host. */
+/** The links of each host, in slot order. */
 const AROUND = [
   [0, 1],
   [0, 2],
@@ -32,7 +32,7 @@ const to = (at: number, mode: Mode, service = 'shared'): Intervention => ({
   mode,
 });
 
-/** One service of the system, without crowds. */
+/** Creates a simulation of one service of the `merging` system, without workloads. */
 function started(
   service: string,
   mode: Mode,
@@ -62,7 +62,7 @@ const shown = (simulation: Simulation, key: string) =>
 const everywhere = (text: string) => hosts.map(() => text);
 
 test.each([1, 2, 3, 4, 5, 6])(
-  'what a leader wrote while cut off stands in the way of nothing that was confirmed: seed %i',
+  'a partitioned leader’s uncommitted writes do not displace acknowledged ones after a switch to AP: seed %i',
   (seed) => {
     const run = started('shared', 'cp', seed);
     run.replay(act(ms(3000), 'meera', 'list', 'add', 'diyas'));
@@ -96,23 +96,26 @@ test.each([1, 2, 3, 4, 5, 6])(
   },
 );
 
-test.each([1, 2, 3])('nor what one log wrote in the way of the next log: seed %i', (seed) => {
-  const run = started('shared', 'cp', seed);
-  run.runUntil(ms(5000));
-  const leader = hosts.findIndex((_, slot) => run.facts(slot)?.role === 'leader');
-  const [alone, other] = [FRIENDS[leader]!, FRIENDS[(leader + 1) % 3]!];
-  run.replay({ kind: 'cut', at: ms(5001), fibres: AROUND[leader]! });
-  run.replay(act(ms(5100), alone, 'list', 'add', 'sweets'));
-  run.replay(to(ms(7000), 'ap'));
-  run.replay(to(ms(8000), 'cp'));
-  run.replay(act(ms(13_000), other, 'list', 'add', 'lamps'));
-  run.replay({ kind: 'heal', at: ms(15_000), fibres: AROUND[leader]! });
-  run.runUntil(ms(20_000));
-  expect(run.hands.at(-1)!.outcome).toBe('ok');
-  expect(shown(run, 'list')).toEqual(everywhere('lamps\nsweets'));
-});
+test.each([1, 2, 3])(
+  'an uncommitted write from an earlier Raft log does not displace a write in the next log: seed %i',
+  (seed) => {
+    const run = started('shared', 'cp', seed);
+    run.runUntil(ms(5000));
+    const leader = hosts.findIndex((_, slot) => run.facts(slot)?.role === 'leader');
+    const [alone, other] = [FRIENDS[leader]!, FRIENDS[(leader + 1) % 3]!];
+    run.replay({ kind: 'cut', at: ms(5001), fibres: AROUND[leader]! });
+    run.replay(act(ms(5100), alone, 'list', 'add', 'sweets'));
+    run.replay(to(ms(7000), 'ap'));
+    run.replay(to(ms(8000), 'cp'));
+    run.replay(act(ms(13_000), other, 'list', 'add', 'lamps'));
+    run.replay({ kind: 'heal', at: ms(15_000), fibres: AROUND[leader]! });
+    run.runUntil(ms(20_000));
+    expect(run.hands.at(-1)!.outcome).toBe('ok');
+    expect(shown(run, 'list')).toEqual(everywhere('lamps\nsweets'));
+  },
+);
 
-test('seats that were shared out are sold once, through a majority and back', () => {
+test('seats split into shares are never oversold across a switch to CP and back', () => {
   const run = started('seats', 'ap', 5, [{ path: 'strategy', value: 'shared-out' }]);
   const buy = (at: number, client: string, amount: number): Intervention => {
     const change = { kind: 'pay', amount } as const;
@@ -123,7 +126,7 @@ test('seats that were shared out are sold once, through a majority and back', ()
   run.replay(buy(ms(10_000), 'imran', 50));
   run.replay(to(ms(14_000), 'ap', 'seats'));
   run.replay({ kind: 'cut', at: ms(16_000), fibres: CABLES });
-  // Of the ten that are left Mumbai may sell four, and each of the others three.
+  // Of the ten remaining seats, Mumbai may sell four and each other city three.
   const people = ['imran', 'priya', 'joseph'];
   for (const [i, amount] of [10, 4, 3, 1].entries()) {
     for (const client of people) run.replay(buy(ms(17_000 + 1500 * i), client, amount));

@@ -1,7 +1,6 @@
 /**
- * Of two reads, one after the other, the later never returns something older: what a majority that is
- * repaired before the answer promises, also while messages die and repairs time out. One client writes,
- * so that versions are as old as their numbers.
+ * Checks that quorum reads with blocking read repair are monotonic, even when messages are lost and repairs time
+ * out. There is one writer, so version ids follow write order.
  */
 import { expect, test } from 'vitest';
 import { hashIntegers } from '../../src/engine/causality/hash.ts';
@@ -19,7 +18,7 @@ const PLACES = ['kochi', 'pune', 'surat'];
 const SEEDS = Array.from({ length: 8 }, (_, seed) => seed + 1);
 
 /** Kochi is 20 ms from both others, which are 8 ms apart. */
-const stage = (
+const scenarioWith = (
   settings: Partial<ServiceSettings>,
   clients: ClientSettings[],
   timeline: Intervention[],
@@ -41,7 +40,7 @@ const stage = (
       hosts: PLACES,
       initial: { wallet: 1_000_000 },
       ...settings,
-      // Nothing but reads brings a copy what it missed, and they soon give up.
+      // Only read repair spreads missed writes, and reads time out quickly.
       dynamo: { hintedHandoff: false, antiEntropyInterval: 0, readTimeout: ms(90) },
     },
   },
@@ -50,7 +49,10 @@ const stage = (
   timeline,
 });
 
-/** Reads that were told something older than one that was over by then, and all that were told anything. */
+/**
+ * Counts the successful reads that returned an older version than an earlier completed read, and all successful
+ * reads.
+ */
 function backwards(scenario: Scenario, seed: number): { back: number; all: number } {
   const simulation = createSimulation({
     scenario,
@@ -94,14 +96,14 @@ const CROWD = [
   ...PLACES.map((site) => busy(`reader-${site}`, site, 1)),
 ];
 
-const WAYS = PLACES.flatMap((from) =>
+const DIRECTED_PAIRS = PLACES.flatMap((from) =>
   PLACES.filter((to) => to !== from).map((to): [string, string] => [from, to]),
 );
 
-/** Every 50 ms a third of the six ways between the machines is closed, drawn anew. */
-const closures = (seed: number): Intervention[] =>
+/** Every 50 ms, blocks a new random third of the six directed host pairs. */
+const randomBlocks = (seed: number): Intervention[] =>
   Array.from({ length: 280 }, (_, step): Intervention[] => {
-    const pairs = WAYS.filter((_, way) => hashIntegers([seed, step, way]) % 3 === 0);
+    const pairs = DIRECTED_PAIRS.filter((_, way) => hashIntegers([seed, step, way]) % 3 === 0);
     const at = ms(1000 + 50 * step);
     if (pairs.length === 0) return [];
     return [
@@ -110,14 +112,14 @@ const closures = (seed: number): Intervention[] =>
     ];
   }).flat();
 
-test('under the tunable rule no read goes back in time, whatever does not arrive', () => {
+test('tunable mode’s reads stay monotonic under random message loss, but not with read repair off', () => {
   for (const seed of SEEDS) {
-    const { back, all } = backwards(stage({}, CROWD, closures(seed)), seed);
+    const { back, all } = backwards(scenarioWith({}, CROWD, randomBlocks(seed)), seed);
     expect([seed, back]).toEqual([seed, 0]);
     expect(all).toBeGreaterThan(50);
   }
   const unrepaired = SEEDS.map(
-    (seed) => backwards(stage({ readRepair: 'off' }, CROWD, closures(seed)), seed).back,
+    (seed) => backwards(scenarioWith({ readRepair: 'off' }, CROWD, randomBlocks(seed)), seed).back,
   );
   expect(Math.max(...unrepaired)).toBeGreaterThan(0);
 });
@@ -126,21 +128,21 @@ test.each([
   ['async', 1],
   ['blocking', 0],
 ] as const)(
-  'a payment that reached one copy, repaired %s: %i read goes back',
+  'after a write reaches only one replica, %s read repair allows %i non-monotonic read',
   (readRepair, back) => {
-    const pairs = WAYS.filter(([from]) => from === 'kochi');
+    const pairs = DIRECTED_PAIRS.filter(([from]) => from === 'kochi');
     const clients = [client('meera', 'kochi'), client('anil', 'kochi'), client('uma', 'pune')];
     for (const wait of [1, 3, 5, 7]) {
       const timeline: Intervention[] = [
-        // Reads until 2041, writes then; its copies die.
+        // The payment reads until 2041 ms and then writes; the block drops its replication messages.
         pay(ms(2000), 'meera', 100),
         { kind: 'block', at: ms(2050), pairs },
         { kind: 'unblock', at: ms(2070), pairs },
         check(ms(2100), 'anil'),
-        // He was answered at 2142. What he has set off is 20 ms on its way.
+        // With async repair Anil's read returns at 2142 ms, and its repair takes 20 ms more to arrive.
         check(ms(2142 + wait), 'uma'),
       ];
-      expect(backwards(stage({ readRepair }, clients, timeline), 1).back).toBe(back);
+      expect(backwards(scenarioWith({ readRepair }, clients, timeline), 1).back).toBe(back);
     }
   },
 );

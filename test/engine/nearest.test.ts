@@ -1,21 +1,25 @@
 /**
- * A coordinator asks the nearest copies, by measured round trip: how long each level takes from each city,
- * held against the rule by hand: sort the round trips, take the k-th.
+ * Checks that a coordinator asks the nearest replicas by measured round trip. Each level's latency is compared
+ * with a reference model: sort the round trips and take the k-th.
  */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { DynamoState } from '../../src/engine/protocol/dynamo/types.ts';
 import { createSimulation } from '../../src/engine/scenario/create.ts';
 import { ENGINE_REVISION } from '../../src/engine/scenario/types.ts';
-import type { Intervention, Level, Scenario } from '../../src/engine/scenario/types.ts';
+import type {
+  Intervention,
+  ConsistencyLevelName,
+  Scenario,
+} from '../../src/engine/scenario/types.ts';
 import { check, ms } from './runs.ts';
 
 const SECOND = ms(1000);
-/** What an answer may take beyond the round trips: both ways of the phone, and steps inside a city. */
+/** Latency beyond the round trips between cities: the client's round trip, and a tolerance for hops within a city. */
 const PHONE = ms(2);
 const INSIDE = ms(0.3);
 
-/** One way between two of up to four cities, in ms, by their order. */
+/** Up to four cities with `copies` replicas each. `ways` holds the one-way latencies in ms, in the order of PAIRS. */
 interface Country {
   readonly cities: number;
   readonly copies: number;
@@ -33,7 +37,7 @@ const PAIRS = [
 const pairsOf = ({ cities }: Country) => PAIRS.filter(([, b]) => b < cities);
 const fibreOf = (a: number, b: number): string => `f${a}${b}`;
 
-function stage(country: Country, level: Level): Scenario {
+function scenarioOf(country: Country, level: ConsistencyLevelName): Scenario {
   const cities = Array.from({ length: country.cities }, (_, city) => `city-${city}`);
   const hosts = cities.flatMap((site) =>
     Array.from({ length: country.copies }, (_, copy) => ({ id: `${site}-${copy}`, site })),
@@ -74,11 +78,15 @@ function stage(country: Country, level: Level): Scenario {
   };
 }
 
-/** How long a check takes from each city, in micros; null = refused. */
-function measured(country: Country, level: Level, cut: readonly string[]): (number | null)[] {
+/** Returns the simulated read latency from each city in µs, or null where the read fails. */
+function measured(
+  country: Country,
+  level: ConsistencyLevelName,
+  cut: readonly string[],
+): (number | null)[] {
   const timeline: Intervention[] = cut.length > 0 ? [{ kind: 'cut', at: 1, fibres: [...cut] }] : [];
   const simulation = createSimulation({
-    scenario: { ...stage(country, level), timeline },
+    scenario: { ...scenarioOf(country, level), timeline },
     settings: [],
     seed: 1,
     interventions: [],
@@ -91,7 +99,7 @@ function measured(country: Country, level: Level, cut: readonly string[]): (numb
   );
 }
 
-/** Round trips between all cities in micros, by the shortest way that is whole. */
+/** Returns the round trips between all cities in µs, over the shortest uncut path. */
 function roundTrips(country: Country, cut: readonly string[]): number[][] {
   const far = Array.from({ length: country.cities }, (_, a) =>
     Array.from({ length: country.cities }, (_, b) => (a === b ? 0 : Infinity)),
@@ -107,13 +115,17 @@ function roundTrips(country: Country, cut: readonly string[]): number[][] {
   return far;
 }
 
-/** The rule, by hand. */
-function expected(country: Country, level: Level, cut: readonly string[]): (number | null)[] {
+/** The reference model's read latency from each city. */
+function expected(
+  country: Country,
+  level: ConsistencyLevelName,
+  cut: readonly string[],
+): (number | null)[] {
   const majority = (of: number): number => Math.floor(of / 2) + 1;
   const copiesOf = (trip: number): number[] => Array.from({ length: country.copies }, () => trip);
   return roundTrips(country, cut).map((trips, home) => {
     const all = trips.flatMap(copiesOf).toSorted((a, b) => a - b);
-    const byLevel: Partial<Record<Level, number | undefined>> = {
+    const byLevel: Partial<Record<ConsistencyLevelName, number | undefined>> = {
       ONE: all[0],
       QUORUM: all[majority(all.length) - 1],
       LOCAL_QUORUM: trips[home],
@@ -130,16 +142,22 @@ const country = fc.record({
   copies: fc.integer({ min: 1, max: 3 }),
   ways: fc.array(fc.integer({ min: 3, max: 60 }), { minLength: 6, maxLength: 6 }),
 });
-const level = fc.constantFrom<Level>('ONE', 'QUORUM', 'LOCAL_QUORUM', 'EACH_QUORUM', 'ALL');
+const level = fc.constantFrom<ConsistencyLevelName>(
+  'ONE',
+  'QUORUM',
+  'LOCAL_QUORUM',
+  'EACH_QUORUM',
+  'ALL',
+);
 
-function agree(found: readonly (number | null)[], rule: readonly (number | null)[]): void {
-  expect(found.map((time) => time === null)).toEqual(rule.map((time) => time === null));
+function agree(found: readonly (number | null)[], model: readonly (number | null)[]): void {
+  expect(found.map((time) => time === null)).toEqual(model.map((time) => time === null));
   found.forEach((time, city) => {
-    expect(Math.abs((time ?? 0) - (rule[city] ?? 0))).toBeLessThanOrEqual(INSIDE);
+    expect(Math.abs((time ?? 0) - (model[city] ?? 0))).toBeLessThanOrEqual(INSIDE);
   });
 }
 
-test('every level takes the round trip to the k-th nearest copy, also while cables are cut', () => {
+test('each level’s latency is the round trip to the k-th nearest replica, with and without cut links', () => {
   fc.assert(
     fc.property(country, level, fc.subarray([...PAIRS]), (drawn, level, apart) => {
       const cut = pairsOf(drawn)
@@ -148,7 +166,7 @@ test('every level takes the round trip to the k-th nearest copy, also while cabl
       const [whole, broken] = [measured(drawn, level, []), measured(drawn, level, cut)];
       agree(whole, expected(drawn, level, []));
       agree(broken, expected(drawn, level, cut));
-      // Whoever is still answered is not answered sooner.
+      // Cutting links never makes a successful read faster.
       broken.forEach((time, city) => {
         if (time !== null) expect(time).toBeGreaterThanOrEqual(whole[city]! - INSIDE);
       });
@@ -161,7 +179,7 @@ const TRIANGLE: Country = { cities: 3, copies: 1, ways: [10, 30, 30] };
 const NEAREST = 2 * ms(10) + PHONE;
 const NEXT = 2 * ms(30) + PHONE;
 
-/** How long checks from the first city take, begun at these moments, in micros. */
+/** Returns the latencies in µs of reads from the first city, started at the given times. */
 function checksFrom(scenario: Scenario, at: readonly number[]): number[] {
   const simulation = createSimulation({
     scenario,
@@ -174,13 +192,13 @@ function checksFrom(scenario: Scenario, at: readonly number[]): number[] {
   return simulation.history.map(({ finishedAt, invokedAt }) => finishedAt - invokedAt);
 }
 
-test('a copy that is heard, but does not hear us, is asked last until it does', () => {
+test('a replica that is blocked in one direction is asked last until the block ends', () => {
   const apart = { pairs: [['city-0-0', 'city-1-0']] as [string, string][] };
   const timeline: Intervention[] = [
     { kind: 'block', at: 2 * SECOND, ...apart },
     { kind: 'unblock', at: 5 * SECOND, ...apart },
   ];
-  const times = checksFrom({ ...stage(TRIANGLE, 'QUORUM'), timeline }, [
+  const times = checksFrom({ ...scenarioOf(TRIANGLE, 'QUORUM'), timeline }, [
     SECOND,
     3 * SECOND,
     7 * SECOND,
@@ -188,18 +206,18 @@ test('a copy that is heard, but does not hear us, is asked last until it does', 
   expect(times).toEqual([NEAREST, NEXT, NEAREST]);
 });
 
-test('a cable that slows down puts its city behind the others, and in front again', () => {
+test('a coordinator avoids a city while its link is slow, and prefers it again afterwards', () => {
   const timeline: Intervention[] = [
     { kind: 'set', at: 2 * SECOND, path: 'fibres.f01.extra', value: ms(25) },
     { kind: 'set', at: 10 * SECOND, path: 'fibres.f01.extra', value: 0 },
   ];
   const at = [SECOND, 9 * SECOND, 19 * SECOND];
-  const times = checksFrom({ ...stage(TRIANGLE, 'QUORUM'), timeline }, at);
+  const times = checksFrom({ ...scenarioOf(TRIANGLE, 'QUORUM'), timeline }, at);
   expect(times).toEqual([NEAREST, NEXT, NEAREST]);
 });
 
-test('of those that an absent copy leaves, owners are asked before stand-ins that are nearer', () => {
-  const { services, ...rest } = stage(
+test('when one owner is down, a sloppy read asks the other owner before a nearer fallback', () => {
+  const { services, ...rest } = scenarioOf(
     { cities: 4, copies: 1, ways: [30, 10, 20, 25, 35, 15] },
     'ONE',
   );
@@ -223,8 +241,8 @@ test('of those that an absent copy leaves, owners are asked before stand-ins tha
   expect(new Set(answered)).toEqual(new Set([left]));
 });
 
-test('jitter does not change whom a coordinator asks', () => {
-  const { fibres, ...rest } = stage(
+test('latency jitter rarely changes the order in which a coordinator asks replicas', () => {
+  const { fibres, ...rest } = scenarioOf(
     { cities: 4, copies: 1, ways: [20, 20, 20, 20, 20, 20] },
     'ONE',
   );
@@ -242,7 +260,7 @@ test('jitter does not change whom a coordinator asks', () => {
       simulation.runUntil(at);
       for (const { state } of simulation.replicas) orders.add((state as DynamoState).nearness);
     }
-    // Four at first. 800 times somebody looked whether another is nearer by now.
+    // Four initial orders, plus at most four changes in 800 re-evaluations.
     expect(orders.size).toBeLessThanOrEqual(4 + 4);
   }
 });

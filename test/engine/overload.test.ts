@@ -1,12 +1,12 @@
 /**
- * Overload: every input takes its host some time, queues are bounded, and ten steady customers meet a surge
- * of 190 from 10 s to 20 s that asks for twice of what the busiest host can do.
+ * Tests overload with service times and bounded queues. Ten steady clients are joined by 190 from 10 s to 20 s,
+ * which offers the busiest host twice its capacity.
  */
 import { describe, expect, test } from 'vitest';
 import type { OperationRecord } from '../../src/engine/history/history.ts';
 import type { Flight, Observer } from '../../src/engine/kernel/ports.ts';
 import { createSimulation } from '../../src/engine/scenario/create.ts';
-import type { Watching } from '../../src/engine/scenario/compose.ts';
+import type { SimulationOptions } from '../../src/engine/scenario/compose.ts';
 import { builtIn } from '../../src/engine/scenario/library/index.ts';
 import { ENGINE_REVISION } from '../../src/engine/scenario/types.ts';
 import type { Mode, Run, Scenario } from '../../src/engine/scenario/types.ts';
@@ -34,7 +34,7 @@ function run(mode: Mode, serviceMicros: number, scenario = surge): Run {
   };
 }
 
-/** Counts, by replica, the inputs of the surge that a queue would hold. */
+/** Counts the queueable messages that each replica receives during the surge, and records dropped messages. */
 class Load implements Observer {
   readonly inputs: number[] = [];
   readonly deaths: Flight[] = [];
@@ -55,10 +55,10 @@ class Load implements Observer {
   }
 }
 
-/** Service time at which the busiest host, if nothing were refused, would be asked for twice its rate. */
+/** Returns the service time at which the surge would offer the busiest host twice its capacity. */
 function twiceTheRate(mode: Mode): number {
   const load = new Load();
-  const watching: Watching = { observers: () => [load] };
+  const watching: SimulationOptions = { observers: () => [load] };
   createSimulation(run(mode, 0), watching).runUntil(SURGE.to);
   const perSecond = Math.max(...load.inputs.filter(Boolean)) / (SURGE.to / SECOND - 11);
   return Math.round((2 * SECOND) / perSecond);
@@ -74,7 +74,7 @@ const failures = (
       invokedAt >= from && invokedAt < to && (outcome === 'failed' || outcome === 'unknown'),
   );
 
-describe.each(['cp', 'ap'] as const)('%s at twice the service rate', (mode) => {
+describe.each(['cp', 'ap'] as const)('%s at twice its capacity', (mode) => {
   const load = new Load();
   const simulation = createSimulation(run(mode, twiceTheRate(mode)), {
     observers: () => [load],
@@ -86,7 +86,7 @@ describe.each(['cp', 'ap'] as const)('%s at twice the service rate', (mode) => {
   }
   const { history } = simulation;
 
-  test('sheds load, and says that overload is why', () => {
+  test('sheds load, failing requests with the reason overload', () => {
     const refused = failures(history, SURGE.from, SURGE.to).filter(({ why }) => why === 'overload');
     expect(refused.length).toBeGreaterThan(200);
     for (const { outcome, reply } of refused) {
@@ -98,7 +98,7 @@ describe.each(['cp', 'ap'] as const)('%s at twice the service rate', (mode) => {
     );
   });
 
-  test('goes on answering: the rest is served', () => {
+  test('still serves over a quarter of the requests', () => {
     const during = history.filter(
       ({ invokedAt }) => invokedAt >= SURGE.from && invokedAt < SURGE.to,
     );
@@ -117,7 +117,7 @@ describe.each(['cp', 'ap'] as const)('%s at twice the service rate', (mode) => {
     expect(simulation.measures().agree || mode === 'cp').toBe(true);
   });
 
-  test('is right in what it promises, and names overload where it does not', () => {
+  test('stays linearizable under CP, and attributes violations to overload under AP', () => {
     const { verdict, violations } = simulation.measures();
     if (mode === 'cp') expect(verdict).toBe('ok');
     else expect(violations.some(({ cause }) => cause.kind === 'overload')).toBe(true);
@@ -125,9 +125,9 @@ describe.each(['cp', 'ap'] as const)('%s at twice the service rate', (mode) => {
   });
 });
 
-describe('time that nobody asked for', () => {
+describe('a service time of zero', () => {
   test.each(['cp', 'ap'] as const)(
-    'costs nothing under %s: no service time, the same trace',
+    'leaves the trace unchanged under %s, whatever the queue bound',
     (mode) => {
       const hash = (settings: Run['settings']): string => {
         const simulation = createSimulation({
@@ -146,17 +146,17 @@ describe('time that nobody asked for', () => {
   );
 });
 
-test('a clone in the middle of a full queue goes on as the original does', () => {
+test('a clone taken while queues are long ends with the same hash as the original', () => {
   const simulation = createSimulation(run('ap', 4000));
   simulation.runUntil(12 * SECOND + 345_678);
   expect(Math.max(...simulation.queues)).toBeGreaterThan(BOUND / 2);
-  const copy = simulation.clone();
+  const clone = simulation.clone();
   simulation.runUntil(16 * SECOND);
-  copy.runUntil(16 * SECOND);
-  expect(copy.traceHash()).toBe(simulation.traceHash());
+  clone.runUntil(16 * SECOND);
+  expect(clone.traceHash()).toBe(simulation.traceHash());
 });
 
-test('a host that goes down refuses what waited there: it had no effect', () => {
+test('a crash empties the host’s queue, and the queued requests fail definitely', () => {
   const crash = { kind: 'crash', at: 12 * SECOND, host: 'worli' } as const;
   const simulation = createSimulation({ ...run('ap', 4000), interventions: [crash] });
   simulation.runUntil(12 * SECOND - 1);

@@ -1,4 +1,4 @@
-/** What is replaced by somebody who knew of it, or could have, is not lost; only what nobody there had heard of is. */
+/** An overwritten write counts as lost only if the overwriting side could not have seen it. */
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Intervention } from '../../src/engine/index.ts';
@@ -20,16 +20,21 @@ test.each([
   ['after the repair', [CUT, NORTH, heal(8), announces(12, 'announcer', 6)], []],
   ['on the same side of a cut', [CUT, SOUTH, announces(12, 'meera', 6), heal(20)], []],
   ['across a cut', [CUT, NORTH, announces(12, 'announcer', 6), heal(20)], [5]],
-])('an announcement replaced nine seconds later %s', (_, interventions, lost) => {
-  const simulation = createSimulation({
-    scenario: 'trains',
-    mode: 'ap',
-    settings: [],
-    seed: 1,
-    interventions,
-    engineRevision: 1,
-  });
-  simulation.runUntil(25 * SECOND);
-  const { lostWrites } = simulation.measures();
-  expect(lostWrites.filter(({ key }) => key === 'platform').map(({ data }) => data)).toEqual(lost);
-});
+])(
+  'counts a lost write only across a partition: a write overwritten nine seconds later %s',
+  (_, interventions, lost) => {
+    const simulation = createSimulation({
+      scenario: 'trains',
+      mode: 'ap',
+      settings: [],
+      seed: 1,
+      interventions,
+      engineRevision: 1,
+    });
+    simulation.runUntil(25 * SECOND);
+    const { lostWrites } = simulation.measures();
+    expect(lostWrites.filter(({ key }) => key === 'platform').map(({ data }) => data)).toEqual(
+      lost,
+    );
+  },
+);

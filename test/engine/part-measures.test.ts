@@ -1,4 +1,4 @@
-/** What is measured of one thing that a run keeps: with all keys it is what is measured of the run. */
+/** Tests measures restricted to some keys of one service. */
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import { MERGING } from '../../src/engine/systems/merging/index.ts';
@@ -8,7 +8,7 @@ import { runOf } from './runs.ts';
 const TRAINS = SYSTEMS.find(({ scenario }) => scenario.name === 'trains')!;
 const SECOND = 1_000_000;
 
-test('all keys of the only service: the same numbers, by another way', () => {
+test('measures over all keys of the only service equal the measures of the whole run', () => {
   const simulation = createSimulation(runOf(TRAINS.runs['cut-ap']!));
   for (const seconds of [0, 25, 39, 45, 60]) {
     simulation.runUntil(seconds * SECOND);
@@ -18,7 +18,7 @@ test('all keys of the only service: the same numbers, by another way', () => {
   expect(simulation.measures().staleReads).toBeGreaterThan(30);
 });
 
-test('copies differ in what somebody counts there, and agree on the rest', () => {
+test('per-key measures show divergence only for the keys that are being written', () => {
   const { scenario } = MERGING;
   const timeline = scenario.timeline.filter(({ kind }) => kind !== 'invoke');
   const simulation = createSimulation(runOf({ scenario: { ...scenario, timeline } }));

@@ -1,8 +1,8 @@
-/** Services that call each other for somebody's payment. */
+/** Tests inter-bank payments, in which a payment switch calls the two banks' services. */
 import { expect, test } from 'vitest';
 import { ENGINE_REVISION, createSimulation, parseScenario } from '../../src/engine/index.ts';
 import type { Intervention, Scenario, Setting, Simulation } from '../../src/engine/index.ts';
-import { wishOf } from '../../src/engine/model.ts';
+import { parentOperation } from '../../src/engine/model.ts';
 import { moneyIn, openIn } from '../../src/engine/scenario/money.ts';
 import { decodeLink, encodeLink } from '../../src/share/link.ts';
 import { upi } from '../../src/engine/systems/upi/scenario.ts';
@@ -45,32 +45,32 @@ const balances = (simulation: Simulation) => [
   balance(simulation, 'bank-bengaluru:divya'),
 ];
 
-test('one bank takes, the other gives, and the payer is told once both have', () => {
+test('a payment debits the payer’s bank, credits the payee’s, and succeeds', () => {
   const simulation = played(PAID_AT + SECOND);
   const [payment] = simulation.history;
   expect(payment).toMatchObject({ outcome: 'ok', service: 'switch' });
   expect(balances(simulation)).toEqual([4700, 5300]);
-  // All that was sent for it says whom it serves.
+  // Every message sent for the payment carries its operation id.
   const serving = played(PAID_AT + SECOND / 10)
     .flights(SECOND)
     .map(({ serves }) => serves);
   expect(serving.filter((id) => id !== 0).every((id) => id === payment!.id)).toBe(true);
 });
 
-test('who else is there changes nothing of its way', () => {
+test('idle clients do not change a payment’s timing', () => {
   const idle = Array.from({ length: 20 }, (_, i) => ({ ...upi.clients[1]!, id: `idle-${i}` }));
   const alone = played(PAID_AT + SECOND).history[0]!;
   const among = played(PAID_AT + SECOND, [], { ...upi, clients: [...upi.clients, ...idle] });
   expect(among.history[0]!.finishedAt).toBe(alone.finishedAt);
 });
 
-test('a successor goes on where a leader that crashed had come to', () => {
+test('a payment stays atomic when any replica of the switch crashes during it', () => {
   for (const after of [60_000, 90_000, 120_000, 150_000]) {
     for (const host of ['switch-mumbai', 'switch-hyderabad', 'switch-chennai']) {
       const crash: Intervention = { kind: 'crash', at: PAID_AT + after, host };
       const simulation = played(PAID_AT + 30 * SECOND, [crash]);
       const [mine, theirs] = balances(simulation);
-      // Not even begun, or done: nothing between.
+      // The payment is either not started or complete.
       expect([
         [5000, 5000],
         [4700, 5300],
@@ -79,7 +79,7 @@ test('a successor goes on where a leader that crashed had come to', () => {
   }
 });
 
-test('money for a bank out of reach is on its way until it is back, and then arrives', () => {
+test('a payment to a partitioned bank stays in transit and completes after the repair', () => {
   const cut: Intervention = { kind: 'cut', at: SECOND, fibres: [LINE] };
   const heal: Intervention = { kind: 'heal', at: 40 * SECOND, fibres: [LINE] };
   const during = played(30 * SECOND, [cut, heal]);
@@ -92,7 +92,7 @@ test('money for a bank out of reach is on its way until it is back, and then arr
   expect(balances(during)).toEqual([4700, 5300]);
 });
 
-test('who has too little is told no, and nothing moves', () => {
+test('a payment with insufficient funds is declined and moves no money', () => {
   const poor = structuredClone(upi);
   poor.services['bank-mumbai']!.initial['bank-mumbai:meera'] = 100;
   const simulation = played(PAID_AT + SECOND, [], poor);
@@ -100,13 +100,15 @@ test('who has too little is told no, and nothing moves', () => {
   expect(balances(simulation)).toEqual([100, 5000]);
 });
 
-test('a call has the id of the wish it serves', () => {
+test('the id of a call to a bank maps back to its parent operation', () => {
   const { history, replicas } = played(PAID_AT + SECOND);
   const bank = replicas.find(({ service }) => service === 1)!;
-  expect(wishOf(bank.protocol.held(bank.state!, 'bank-mumbai:meera').id)).toBe(history[0]!.id);
+  expect(parentOperation(bank.protocol.held(bank.state!, 'bank-mumbai:meera').id)).toBe(
+    history[0]!.id,
+  );
 });
 
-test('what cannot work is refused where it is written', () => {
+test('validation rejects an AP switch, an unknown bank and an unknown payee, each with its path', () => {
   const refused = (change: (scenario: Scenario) => void): string => {
     const scenario = structuredClone(upi);
     change(scenario);
@@ -127,7 +129,7 @@ test('what cannot work is refused where it is written', () => {
   );
 });
 
-test('nobody gives such a service another rule, and nobody pays who has no account', () => {
+test('rejects switching the payment switch to AP, and paying to a key that is not a bank account', () => {
   const simulation = played(SECOND);
   const at = 2 * SECOND;
   expect(
@@ -146,7 +148,7 @@ test('nobody gives such a service another rule, and nobody pays who has no accou
   });
 });
 
-test('a gift is taken by who owes; both banks silent at first is told as what it was', () => {
+test('two-phase commit aborts if a bank is unreachable, and an overdrawn account can be credited', () => {
   const cut: Intervention = { kind: 'cut', at: SECOND, fibres: [LINE] };
   const settings = [{ path: 'services.switch.keys.bank-.kind', value: 'two-phase' }];
   const { history } = played(PAID_AT + 10 * SECOND, [cut], upi, settings);
@@ -156,7 +158,7 @@ test('a gift is taken by who owes; both banks silent at first is told as what it
   expect(balances(played(PAID_AT + SECOND, [], owes))).toEqual([4700, -100]);
 });
 
-test('a link keeps whom somebody pays', () => {
+test('a link preserves a payment’s payee', () => {
   const run = {
     scenario: upi,
     settings: [],

@@ -1,18 +1,18 @@
-/** How a Pending payment ends: phones that ask again, circuit breakers, limits, and the books at every moment. */
+/** Tests how pending payments resolve: status checks, circuit breakers, rate limits and money conservation. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   CHECKS,
   ENGINE_REVISION,
-  blockOf,
+  oneWayCutBlock,
   createSimulation,
   parseScenario,
   resolveScenario,
 } from '../../src/engine/index.ts';
 import type { Intervention, Run, Scenario, Setting, Simulation } from '../../src/engine/index.ts';
 import { moneyIn, openIn, paymentsIn } from '../../src/engine/scenario/money.ts';
-import { PAYMENT_PROMISES } from '../../src/engine/swarm/raft/payment-promises.ts';
-import type { Knobs, Seen } from '../../src/engine/swarm/promise.ts';
+import { PAYMENT_PROPERTIES } from '../../src/engine/swarm/raft/payment-properties.ts';
+import type { SwarmConditions, SwarmObservation } from '../../src/engine/swarm/property.ts';
 import { upiEvening } from '../../src/engine/systems/upi-evening/scenario.ts';
 import { ANSWERS_LOST, upi } from '../../src/engine/systems/upi/scenario.ts';
 
@@ -62,8 +62,8 @@ function at(simulation: Simulation, seconds: number) {
 const { checks: _, ...unasked } = upi.services['switch']!;
 const withoutChecks: Scenario = { ...upi, services: { ...upi.services, switch: unasked } };
 
-describe('a phone that says Pending', () => {
-  test('learns that the money is taken, and how it ended only after the switch knows', () => {
+describe('a client with a pending payment', () => {
+  test('learns of the debit first, and of the outcome only after the switch knows it', () => {
     const run = begun([cut(2), pay(3), heal(30)]);
     expect(at(run, 18.5).phones['meera']).toMatchObject({
       outcome: 'unknown',
@@ -73,7 +73,7 @@ describe('a phone that says Pending', () => {
       learned: { checks: 1, last: { stage: 'deemed' }, told: null, nextAt: s(21) },
       posted: { taken: true, given: false },
     });
-    // The switch asks again 41 s after the tap, the phone after 46.
+    // The switch retries 41 s after the request; the client checks again after 46 s.
     const known = at(run, 46).phones['meera']!;
     expect(known).toMatchObject({ stage: 'paid', learned: { told: null, nextAt: s(49) } });
     expect(Math.floor(known.knownAt! / SECOND)).toBe(44);
@@ -87,13 +87,13 @@ describe('a phone that says Pending', () => {
     expect(run.history).toHaveLength(1);
   });
 
-  test('by the rule asks 90, 180 and 360 s after the tap, and no more', () => {
+  test('checks the status only at 90, 180 and 360 s under the NPCI schedule', () => {
     const run = begun([cut(2), pay(3)], within('switch.checks', CHECKS.rule));
     const next = [20, 94, 184, 364].map((time) => at(run, time).phones['meera']!.learned!.nextAt);
     expect(next).toEqual([s(93), s(183), s(363), null]);
   });
 
-  test('calls off what never came to the switch, so that it is not paid when it comes', () => {
+  test('cancels a request that never reached the switch, so that it is not paid if it arrives late', () => {
     const [hold, release] = [
       { kind: 'message', at: s(3.0005), deed: 'hold' },
       { kind: 'message', at: s(30), deed: 'release' },
@@ -106,7 +106,7 @@ describe('a phone that says Pending', () => {
     expect(moneyIn(run)!.change(ADDRESS.meera)).toBe(0);
   });
 
-  test('that has no checks of its own learns when its owner asks', () => {
+  test('learns the outcome from a manual status check if automatic checks are off', () => {
     const status: Intervention = {
       kind: 'invoke',
       at: s(50),
@@ -118,7 +118,7 @@ describe('a phone that says Pending', () => {
     expect(at(run, 51).tally.pending).toBe(0);
   });
 
-  test('asks for an old payment again once the newer ones have ended', () => {
+  test('resumes checking an old payment once the newer ones have ended', () => {
     const impatient = { ...upi, clients: upi.clients.map((one) => ({ ...one, deadline: s(0.1) })) };
     const newer = [3.5, 4, 4.5, 5].map((time) => pay(time, 'meera', 'kabir'));
     const settings = within('switch.checks', { first: s(3) });
@@ -127,16 +127,16 @@ describe('a phone that says Pending', () => {
     expect(at(run, 40).tally).toMatchObject({ pending: 0, paidLate: 5 });
   });
 
-  test('goes on alike in a copy of the run', () => {
+  test('behaves identically in a clone of the run', () => {
     const run = begun([cut(2), pay(3), heal(30)]);
     run.runUntil(s(20));
-    const copy = run.clone();
-    expect(at(copy, 60)).toEqual(at(run, 60));
-    expect(copy.traceHash()).toBe(run.traceHash());
+    const clone = run.clone();
+    expect(at(clone, 60)).toEqual(at(run, 60));
+    expect(clone.traceHash()).toBe(run.traceHash());
   });
 });
 
-test('a circuit breaker opens, lets one try, opens again, and closes with the first answer', () => {
+test('a circuit breaker opens, allows one trial, reopens, and closes on the first reply', () => {
   const acts = [cut(2), pay(3), pay(10, 'kabir'), pay(11, 'kabir', 'meera'), pay(15, 'kabir')];
   const settings = within('switch.raft.breaker', { after: 1, pause: s(5) });
   const run = begun([...acts, heal(22), pay(40, 'kabir')], settings);
@@ -150,14 +150,14 @@ test('a circuit breaker opens, lets one try, opens again, and closes with the fi
   expect(noted).toEqual(['open', 'half-open', 'open', 'closed']);
 });
 
-test('a half-open circuit breaker lets no second trial in while the first waits', () => {
+test('a half-open circuit breaker rejects a second trial while the first is pending', () => {
   const settings = within('switch.raft.breaker', { after: 1, pause: s(1) });
   const run = begun([cut(2), pay(3), pay(11, 'kabir'), pay(13, 'divya', 'meera')], settings);
   expect(at(run, 14).banks.at(-1)!.breaker).toBe('half-open');
   expect(run.history.map(({ why }) => why)).toEqual([undefined, undefined, 'breaker-open']);
 });
 
-test('under the same retry storm more bystanders are answered with a circuit breaker', () => {
+test('in a retry storm, a circuit breaker raises availability for unrelated payments', () => {
   const [without, guarded] = ['storm', 'storm-breaker'].map((value) => {
     const { bank, asked, answered } = at(begun([], [{ path: 'strategy', value }], upiEvening), 110)
       .tally.bystanders!;
@@ -167,11 +167,11 @@ test('under the same retry storm more bystanders are answered with a circuit bre
   expect(guarded).toBeGreaterThan(without! + 0.1);
 });
 
-describe('a bank that does one posting a second', () => {
+describe('a bank with a capacity of one posting per second', () => {
   const slow = within('bank-bengaluru.raft', { capacity: 1 });
   const both = [pay(3), pay(3.3, 'kabir')];
 
-  test('declines the second, whose money was taken and is given back', () => {
+  test('declines a second credit, and the payer’s debit is refunded', () => {
     const run = begun(both, slow);
     expect(at(run, 6).phones['kabir']).toMatchObject({ why: 'returned', stage: 'returned' });
     expect(run.flows!.way(run.history[1]!.id).map(({ act }) => act)).toEqual([
@@ -182,12 +182,12 @@ describe('a bank that does one posting a second', () => {
     expect(moneyIn(run)!.change(ADDRESS.divya)).toBe(300);
   });
 
-  test('is not asked for it where the switch has a limit', () => {
+  test('never receives the second credit if the switch has a rate limit', () => {
     const run = begun(both, [...slow, ...within('switch.raft.limits', { 'bank-bengaluru': 1 })]);
     expect(at(run, 6).phones['kabir']).toMatchObject({ why: 'overload', stage: null, way: [] });
   });
 
-  test('does not tell its own customer that she has too little', () => {
+  test('returns an over-capacity debit rather than reporting insufficient funds', () => {
     const run = begun([pay(3), pay(3.4, 'divya', 'kabir')], slow);
     expect(at(run, 6).phones['divya']).toMatchObject({ why: 'returned', stage: 'dropped' });
   });
@@ -199,7 +199,7 @@ const trouble = fc
     const [from, to] = [ms * 1000, s(22)];
     const host = upi.hosts[which % upi.hosts.length]!.id;
     const fibres = [upi.fibres[which % upi.fibres.length]!.id];
-    const { pairs } = blockOf(upi, ANSWERS_LOST);
+    const { pairs } = oneWayCutBlock(upi, ANSWERS_LOST);
     return [
       [
         { kind: 'crash', at: from, host },
@@ -216,7 +216,7 @@ const trouble = fc
     ][kind] as Intervention[];
   });
 
-test('whatever breaks, accounts and what is on its way add up at every moment', () => {
+test('under random faults, balances plus money in transit are conserved at all times', () => {
   const flow = fc.constantFrom('payments', 'saga', 'two-phase');
   const friends = Object.keys(ADDRESS) as Friend[];
   const pays = [3, 5, 7, 9, 11, 13].map((time, i) =>
@@ -237,24 +237,27 @@ test('whatever breaks, accounts and what is on its way add up at every moment', 
   );
 });
 
-describe('the promises of the swarm reject', () => {
+describe('the swarm’s payment properties', () => {
   const broken = (simulation: Simulation): string[] => {
     simulation.runUntil(upi.duration);
-    const [seen, knobs] = [{ simulation } as Seen, { scenario: upi } as Knobs];
-    return PAYMENT_PROMISES.filter(({ kept }) => !kept(seen, knobs)).map(({ name }) => name);
+    const [seen, knobs] = [
+      { simulation } as SwarmObservation,
+      { scenario: upi } as SwarmConditions,
+    ];
+    return PAYMENT_PROPERTIES.filter(({ kept }) => !kept(seen, knobs)).map(({ name }) => name);
   };
 
-  test('nothing of a payment that was Pending and has ended', () => {
+  test('hold for a payment that was pending and then completed', () => {
     expect(broken(begun([cut(2), pay(3), heal(20)]))).toEqual([]);
   });
 
-  test('a phone that never asks', () => {
+  test('are violated by a client that never checks its pending payment', () => {
     const run = begun([cut(2), pay(3), heal(20)], [], withoutChecks);
     expect(broken(run)).toEqual(['no-pending-left']);
   });
 
-  test('a payment that was given, and returned as well', () => {
-    const { pairs } = blockOf(upi, ANSWERS_LOST);
+  test('are violated by a payment that was both credited and refunded', () => {
+    const { pairs } = oneWayCutBlock(upi, ANSWERS_LOST);
     const run = begun(
       [{ kind: 'block', at: s(2), pairs }, pay(3)],
       [{ path: 'strategy', value: 'hasty' }],
@@ -264,14 +267,14 @@ describe('the promises of the swarm reject', () => {
   });
 });
 
-test('what a bank has taken and given back is known, though nobody heard it', () => {
-  const { pairs } = blockOf(upi, ANSWERS_LOST);
+test('a bank’s debit and refund are reported even though its replies were lost', () => {
+  const { pairs } = oneWayCutBlock(upi, ANSWERS_LOST);
   const run = begun([{ kind: 'block', at: s(2), pairs }, pay(3, 'divya', 'meera')]);
   expect(at(run, 5).phones['divya']!.posted).toMatchObject({ taken: true, returned: false });
   expect(at(run, 25).phones['divya']!.posted).toMatchObject({ taken: false, returned: true });
 });
 
-test('a limit for a bank that does not exist is refused, and so is an issuer of cards without time', () => {
+test('validation rejects a rate limit for an unknown bank, and a capacity limit on the card issuer', () => {
   const problemOf = (run: Run) => {
     const resolved = resolveScenario(run);
     return resolved.ok ? null : resolved.problem.path;
@@ -282,7 +285,7 @@ test('a limit for a bank that does not exist is refused, and so is an issuer of 
   expect(problemOf({ ...slow, scenario: 'paytm' })).toBe('services.cards.raft.capacity');
 });
 
-test('payees may be named by the beginning of their addresses, but not by one that nobody has', () => {
+test('a workload’s payees can be given by address prefix, and a prefix that matches none is rejected', () => {
   const resolved = resolveScenario(runOf([], [], upiEvening));
   const payees = resolved.ok ? resolved.value.clients[3]!.workload!.payees! : [];
   expect([payees.length, payees[0], payees.at(-1)]).toEqual([
@@ -295,7 +298,7 @@ test('payees may be named by the beginning of their addresses, but not by one th
   expect(parseScenario(wrong)).toMatchObject({ problem: { path: 'clients.3.workload.payees.0' } });
 });
 
-test('a file from before phones asked again runs as it did', () => {
+test('a scenario written before status checks existed keeps its trace hash', () => {
   const { checks: __, ...before } = upiEvening.services['switch']!;
   const scenario = { ...upiEvening, services: { ...upiEvening.services, switch: before } };
   const run = createSimulation({ ...runOf([], [], scenario), seed: 1 }, { measured: false });

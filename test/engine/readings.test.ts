@@ -1,4 +1,4 @@
-/** Each measure against a recount that shares no code with it. */
+/** Checks each measure against an independent recount. */
 import { describe, expect, test } from 'vitest';
 import { ENGINE_REVISION, createSimulation } from '../../src/engine/index.ts';
 import type { OperationRecord, Run, Simulation } from '../../src/engine/index.ts';
@@ -27,7 +27,7 @@ const paid = ({ op }: OperationRecord) =>
   op.f === 'update' && op.change.kind === 'pay' ? op.change.amount : 0;
 const total = (all: readonly OperationRecord[]) => all.reduce((sum, one) => sum + paid(one), 0);
 
-/** The reading counts exactly these operations, and there are some. */
+/** Asserts that the reading counts exactly these operations, and that there is at least one. */
 function expectCount(run: Simulation, reading: Reading, wanted: readonly OperationRecord[]): void {
   expect(wanted.length).toBeGreaterThan(0);
   expect(evaluate(reading, run)).toEqual({ value: wanted.length, operations: idsOf(wanted) });
@@ -65,12 +65,12 @@ describe('measures of the history', () => {
     [{ to: some.invokedAt }, ({ invokedAt }) => invokedAt < some.invokedAt],
     [{ within: took(failed) }, (one) => took(one) <= took(failed)],
     [{ above: 20 }, (one) => paid(one) > 20],
-  ])('the filter %j selects some requests and not others', (filter, holds) => {
+  ])('the filter %j selects exactly the matching requests', (filter, holds) => {
     expect(closed.every(holds)).toBe(false);
     expectCount(run, { measure: 'requests', ...filter }, closed.filter(holds));
   });
 
-  test('outcomes, availability and amount', () => {
+  test('outcome counts, availability and amount match a recount', () => {
     const unanswered = closed.filter(({ outcome }) => /failed|unknown/.test(outcome!));
     expectCount(run, { measure: 'ok' }, closed.filter(isOk));
     expectCount(run, { measure: 'unanswered' }, unanswered);
@@ -94,7 +94,7 @@ describe('measures of the history', () => {
     expect(evaluate({ measure: 'requests' }, early).operations).not.toContain(some.id);
   });
 
-  test('operators combine values and operations', () => {
+  test('operators combine both the values and the operation lists of their operands', () => {
     const [all, ok] = [{ measure: 'requests' }, { measure: 'ok' }] as const;
     const others = closed.filter((one) => !isOk(one));
     expectCount(run, { op: 'minus', of: [all, ok] }, others);
@@ -103,7 +103,7 @@ describe('measures of the history', () => {
     expect(value({ op: 'ratio', of: [ok, all] })).toBeCloseTo(1 - others.length / closed.length);
   });
 
-  test('what cannot be measured is null, also inside an operator', () => {
+  test('a reading without data is null, and so is an operator applied to it', () => {
     const none = { measure: 'availability', client: 'nobody' } as const;
     const readings: Reading[] = [
       none,
@@ -125,12 +125,12 @@ describe('measures of consistency', () => {
   const ofKey = run.history.filter((one) => one.op.key === 'expected' && isOk(one));
   const writes = ofKey.filter(({ op }) => op.f !== 'read');
   const reads = ofKey.filter(({ op }) => op.f === 'read');
-  /** One client writes this key, so its writes are in order. */
+  /** This key has a single writer, so its write ids are in order. */
   const firstMissed = (read: OperationRecord) =>
     writes.find(({ id, finishedAt }) => id > read.seen!.id && finishedAt < read.invokedAt);
   const stale = reads.filter(firstMissed);
 
-  test('stale reads, their staleness, and the age that replies reported', () => {
+  test('stale reads, staleness and reported age match a recount', () => {
     const behind = stale.map((read) => read.invokedAt - firstMissed(read)!.finishedAt);
     expectCount(run, { measure: 'staleReads' }, stale);
     expect(value({ measure: 'staleness' })).toBe(Math.max(...behind) / 1000);
@@ -154,7 +154,7 @@ describe('measures of consistency', () => {
     expect(valueIn(inCut)({ measure: 'convergenceTime', since: 'heal' })).toBeNull();
   });
 
-  test('replicas differ until the convergence time, and agree then', () => {
+  test('replicas differ just before the convergence time and agree just after', () => {
     const moment = 40 * SECOND + value({ measure: 'convergenceTime', since: 'heal' })! * 1000;
     const versions = (time: number) => {
       const then = at(time / SECOND, bounded);
@@ -165,7 +165,7 @@ describe('measures of consistency', () => {
     expect(versions(moment + 1)).toBe(1);
   });
 
-  test('a strategy measures the same seed and moment in another run, and changes nothing', () => {
+  test('a reading with a strategy is taken from a separate run with the same seed, leaving this run unchanged', () => {
     const hash = run.traceHash();
     const other = at(45, runOf(TRAINS, { variant: 'cut', strategy: 'wait' }, 2));
     const refused = other.history.filter(({ outcome }) => /failed|unknown/.test(outcome ?? ''));
@@ -193,7 +193,7 @@ describe('measures of the checkers', () => {
     expect(valueIn(ap)({ measure: 'breaches', invariant: 'nothing-lost' })).toBeNull();
   });
 
-  test('violations are selected by the operation that revealed them', () => {
+  test('a filter selects violations by the operation that revealed them', () => {
     const { violations } = ap.measures();
     const ofKey = violations.filter(({ key }) => key === 'wallet-1');
     const revealing = ofKey.map(({ blame }) => ap.operation(blame)!);
@@ -202,7 +202,7 @@ describe('measures of the checkers', () => {
     expect(valueIn(cp)({ measure: 'violations' })).toBe(0);
   });
 
-  test('a regression is a read below an earlier one of the same client and key', () => {
+  test('a regression is a read lower than the same client’s earlier read of that key', () => {
     const reads = ap.history.filter((one) => isOk(one) && one.op.f === 'read');
     const isLower: Test = (read) =>
       reads.some(
@@ -215,7 +215,7 @@ describe('measures of the checkers', () => {
     expectCount(ap, { measure: 'regressions' }, reads.filter(isLower));
   });
 
-  test('a mode measures the same seed and moment under that mode', () => {
+  test('a reading with a mode is taken from the same seed and time under that mode', () => {
     const violations = { measure: 'violations' } as const;
     expect(evaluate({ ...violations, mode: 'ap' }, cp)).toEqual(evaluate(violations, ap));
     expect(valueIn(ap)({ ...violations, mode: 'cp' })).toBe(0);
@@ -223,7 +223,7 @@ describe('measures of the checkers', () => {
 });
 
 describe('measures of replicas', () => {
-  test('a counter is stored whole in all replicas together, and in part in each', () => {
+  test('stored gives a counter’s merged value by default, and one replica’s value with a host filter', () => {
     const run = at(14, runOf(MERGING, { variant: 'seats' }, 1));
     const sold = run.history.filter(({ invokedAt }) => invokedAt < run.now - 1000);
     const inDelhi = sold.filter(({ replica }) => replica === 1);
@@ -243,7 +243,7 @@ describe('measures of replicas', () => {
 });
 
 describe('measures of flows', () => {
-  /** Meera pays Divya ₹300 at 3 s, while Divya's bank is cut off or unheard until 25 s. */
+  /** Meera pays Divya ₹300 at 3 s; Divya's bank is unreachable until 25 s. */
   function payment(strategy?: string): Run {
     const run = runOf(UPI, { variant: 'cut', ...(strategy && { strategy }) }, 1);
     const heal = { kind: 'heal' as const, at: 25 * SECOND, fibres: ['bank-bengaluru-line'] };
@@ -276,7 +276,7 @@ describe('measures of flows', () => {
     expect(['bank-mumbai', 'bank-bengaluru'].map(prepared)).toEqual([1, 0]);
   });
 
-  test('a refund on a timeout creates the money by which the balances have grown', () => {
+  test('moneyCreated equals the growth in balances caused by a refund on timeout', () => {
     const [block] = UPI_EVENING.variants['answers-lost']!.timeline!;
     const [paying] = UPI.variants['failover']!.timeline!;
     const run = runOf(UPI, { strategy: 'hasty' }, 1);
@@ -302,7 +302,7 @@ describe('measures of the reconciliation', () => {
     expectCount(run, { measure: 'posted', key: 'cards:family' }, [online!]);
   });
 
-  test('under last write wins, the lost rupees are those paid and never debited', () => {
+  test('under last write wins, the lost amount equals acknowledged payments minus debits', () => {
     const run = at(70, runOf(PAYTM, { variant: 'wallet', strategy: 'later-wins' }, 1));
     const debited = Object.entries(run.scenario.services['wallet']!.initial).reduce(
       (sum, [key, first]) => sum + first - run.held(0, key)!.data!,
@@ -314,7 +314,7 @@ describe('measures of the reconciliation', () => {
   });
 });
 
-test('a run has the checkers only if a reading needs them, and is the same run without', () => {
+test('checkers are attached only if a reading needs them, and do not change the run', () => {
   const availability = { measure: 'availability' } as const;
   const bare = simulationFor(island, [availability, { measure: 'staleReads' }]);
   const observed = simulationFor(island, [

@@ -1,14 +1,13 @@
 /**
- * Levels against datacentres, exhaustively against runs: one to three datacentres, one to three copies in
- * each, with and without a spare machine, one datacentre cut off, every level, a check and a payment from
- * every datacentre. The rule is counted out beside it.
+ * Checks every consistency level against a reference model, for 1 to 3 datacentres with 1 to 3 replicas each, with
+ * and without a spare host, while one datacentre is partitioned.
  */
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/scenario/create.ts';
 import { ENGINE_REVISION } from '../../src/engine/scenario/types.ts';
-import type { Level, Scenario } from '../../src/engine/scenario/types.ts';
+import type { ConsistencyLevelName, Scenario } from '../../src/engine/scenario/types.ts';
 
-const LEVELS: readonly Level[] = [
+const LEVELS: readonly ConsistencyLevelName[] = [
   'ONE',
   'TWO',
   'THREE',
@@ -20,8 +19,13 @@ const LEVELS: readonly Level[] = [
 ];
 const SECOND = 1_000_000;
 
-/** `centres` datacentres in a full mesh, `machines` in each, `copies` of the key in each. */
-function stage(centres: number, machines: number, copies: number, level: Level): Scenario {
+/** Builds `centres` fully meshed datacentres, each with `machines` hosts and `copies` replicas of the key. */
+function scenarioOf(
+  centres: number,
+  machines: number,
+  copies: number,
+  level: ConsistencyLevelName,
+): Scenario {
   const regions = Array.from({ length: centres }, (_, centre) => `dc${centre}`);
   const hosts = regions.flatMap((region) =>
     Array.from({ length: machines }, (_, machine) => ({
@@ -70,8 +74,13 @@ function stage(centres: number, machines: number, copies: number, level: Level):
   };
 }
 
-/** What can be answered, for a client with `reached` of `centres` datacentres within reach. */
-function isAvailable(level: Level, centres: number, reached: number, copies: number): boolean {
+/** Reference model: true if `level` can be met by a client that reaches `reached` of `centres` datacentres. */
+function isAvailable(
+  level: ConsistencyLevelName,
+  centres: number,
+  reached: number,
+  copies: number,
+): boolean {
   const live = reached * copies;
   const majority = (of: number): number => Math.floor(of / 2) + 1;
   switch (level) {
@@ -101,17 +110,17 @@ const cases = [1, 2, 3].flatMap((centres) =>
 );
 
 test.each(cases)(
-  '$centres datacentres of $machines machines with $copies copies each, one cut off',
+  'each level is available as expected with $centres datacentres of $machines hosts and $copies replicas, one partitioned',
   ({ centres, copies, machines }) => {
     for (const level of LEVELS) {
       const simulation = createSimulation({
-        scenario: stage(centres, machines, copies, level),
+        scenario: scenarioOf(centres, machines, copies, level),
         settings: [],
         seed: 1,
         interventions: [],
         engineRevision: ENGINE_REVISION,
       });
-      // By then everybody knows whom it cannot reach: refused before anything is sent.
+      // By 2 s the partition has been detected, so requests fail before any message is sent.
       simulation.scenario.clients.forEach(({ id }, index) => {
         const at = 2 * SECOND + index * 200_000;
         const check = { kind: 'check', key: 'wallet' } as const;

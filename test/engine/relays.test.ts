@@ -1,4 +1,4 @@
-/** A machine that passes a request on is told the truth about it, also by a network that doubles messages. */
+/** Checks that a host which forwards a request reports its true outcome, even if messages are duplicated. */
 import { expect, test } from 'vitest';
 import { createSimulation, ENGINE_REVISION } from '../../src/engine/index.ts';
 import type { ClientSettings, Intervention, Scenario } from '../../src/engine/index.ts';
@@ -20,8 +20,8 @@ const pay = (at: number, client: string, amount: number): Intervention => ({
 });
 
 /**
- * Only a can carry out what is asked for, one thing at a time, and refuses what comes meanwhile. Its own
- * phone keeps it busy while the request of the phone at c is on its way, or would be there twice.
+ * Only host a can apply requests. It has no queue and rejects requests while busy. Its own client keeps it busy
+ * around the time that c's forwarded request, or its duplicate, arrives.
  */
 const SCENARIO: Scenario = {
   version: 1,
@@ -58,7 +58,7 @@ test.each([
     'Dynamo',
     { ...COMMON, mode: 'tunable', dynamo: { n: 1, coordinator: 'member', antiEntropyInterval: 0 } },
   ],
-] as const)('%s: what was refused on the way is never carried out', (_, main) => {
+] as const)('%s: a forwarded request that is reported as failed is never applied', (_, main) => {
   const outcomes = new Set<unknown>();
   for (let seed = 1; seed <= 20; seed++) {
     const scenario = { ...SCENARIO, services: { main: main as Scenario['services'][string] } };

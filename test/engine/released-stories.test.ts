@@ -38,7 +38,7 @@ it('gives a try in its released form', () => {
   });
 });
 
-/** The run that a try makes of its system, a while after its last act. */
+/** Runs demo `id` until 3 s after its last step and returns the system's measurements. */
 function shown({ scenario, tries, told }: (typeof SYSTEMS)[number], id: string, seed = 7) {
   const { from, steps } = tries.find((one) => one.id === id)!;
   const fibres = scenario.cuts[0]!.fibres;
@@ -50,7 +50,7 @@ function shown({ scenario, tries, told }: (typeof SYSTEMS)[number], id: string, 
   const settings = steps.flatMap(({ deed }) =>
     deed.kind === 'strategy' ? [{ path: 'strategy', value: deed.name }] : [],
   );
-  // Of the crowds one in each city is enough.
+  // Keeps only one background client per city.
   const clients = scenario.clients.filter((one) => !one.workload || one.id.endsWith('-1'));
   const few = { ...scenario, clients };
   const run = { scenario: few, settings, seed, interventions, engineRevision: 1 };
@@ -61,16 +61,19 @@ function shown({ scenario, tries, told }: (typeof SYSTEMS)[number], id: string, 
 
 const merging = SYSTEMS.find(({ scenario }) => scenario.name === 'merging')!;
 
-it('what two cities change while they are apart is all there afterwards', () => {
+it('list and text edits made during a partition all survive the merge', () => {
   expect(shown(merging, 'list')).toMatchObject({ cities: 3, listed: 3 });
   expect(shown(merging, 'page')).toMatchObject({ cities: 3, whole: 3 });
 });
 
-it.each([7, 8])('after the repair all signs say one number, seed %i', (seed) => {
-  const { likes, lost, lowest, highest } = shown(merging, 'together', seed);
-  expect({ lost, lowest, highest }).toEqual({ lost: 0, lowest: likes, highest: likes });
-  const later = shown(merging, 'later-wins', seed);
-  expect(later['lowest']).toBe(later['highest']);
-  expect(later['lost']).toBeGreaterThan(0);
-  expect(later['likes']! - later['lost']!).toBe(later['highest']);
-});
+it.each([7, 8])(
+  'after the repair replicas converge, losing likes only under last write wins, seed %i',
+  (seed) => {
+    const { likes, lost, lowest, highest } = shown(merging, 'together', seed);
+    expect({ lost, lowest, highest }).toEqual({ lost: 0, lowest: likes, highest: likes });
+    const later = shown(merging, 'later-wins', seed);
+    expect(later['lowest']).toBe(later['highest']);
+    expect(later['lost']).toBeGreaterThan(0);
+    expect(later['likes']! - later['lost']!).toBe(later['highest']);
+  },
+);

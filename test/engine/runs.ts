@@ -1,4 +1,4 @@
-/** Runs of the stage `mumbai`, and the hands that tests give them. */
+/** Helpers that build runs of the `mumbai` scenario and their interventions. */
 import { createSimulation, ENGINE_REVISION } from '../../src/engine/index.ts';
 import type { Intervention, Run, Simulation } from '../../src/engine/index.ts';
 

@@ -4,9 +4,9 @@ import { createSimulation } from '../../src/engine/index.ts';
 import type { OperationRecord, Simulation } from '../../src/engine/index.ts';
 import { BUILT_IN_SYSTEMS, casesOf, evaluate, runOf } from '../../src/engine/internal.ts';
 import { CASES_MAX } from '../../src/engine/reading/cases.ts';
-import { isRegisterAt } from '../../src/engine/scenario/acts.ts';
+import { isRegisterAt } from '../../src/engine/scenario/key-operations.ts';
 import type { Setup } from '../../src/engine/systems/system.ts';
-import { sights } from '../../src/worker/run/looked.ts';
+import { focusOptions } from '../../src/worker/run/focus.ts';
 
 const SECOND = 1_000_000;
 const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
@@ -123,7 +123,7 @@ it('counts refused reads and sold seats as the history does', () => {
 
 it('calls data a register on the page exactly where the checker does', () => {
   for (const { scenario } of BUILT_IN_SYSTEMS)
-    for (const { settings, key, isRegister } of sights(scenario))
+    for (const { settings, key, isRegister } of focusOptions(scenario))
       expect([scenario.name, key, isRegister]).toEqual([
         scenario.name,
         key,

@@ -1,4 +1,4 @@
-/** Availability by side and the per-second series, against recounts of the history. */
+/** Checks per-side availability and the per-second series against recounts of the history. */
 import { expect, test } from 'vitest';
 import { createSimulation, latestPartition, namedPeriods } from '../../src/engine/index.ts';
 import type { Intervention, OperationRecord, Run, Simulation } from '../../src/engine/index.ts';
@@ -26,7 +26,7 @@ const countOf = (operations: readonly OperationRecord[]) => ({
   closed: operations.length,
 });
 
-test('each side counts the requests made and ended in the partition, also after it has healed', () => {
+test('each side’s availability counts the requests that began and ended within the partition, even after it heals', () => {
   const heal = { kind: 'heal', at: ms(6300), fibres: ISLAND } as const;
   const simulation = simulated({ interventions: [cut(2500, ISLAND), heal] }, 9000);
   const within = simulation.history.filter(
@@ -45,7 +45,7 @@ test('each side counts the requests made and ended in the partition, also after 
   ]);
 });
 
-test('a cut that only reroutes begins no period, and a second partition begins another', () => {
+test('a cut that only reroutes starts no new period, but each new partition does', () => {
   const interventions = [
     cut(2000, ['harbour']),
     cut(3000, ['mahim-causeway', 'dadar-sion-rail']),
@@ -67,30 +67,33 @@ test('clients that are cut off from every replica are a side of their own', () =
   expect(sides[0]!.answered).toBe(sides[0]!.closed);
 });
 
-test.each(['cp', 'ap', 'tunable'] as const)('%s: each second holds what ended in it', (mode) => {
-  const simulation = simulated({ mode, interventions: [cut(2500, ISLAND)] }, 6400);
-  const { seconds, violations } = simulation.measures();
-  expect(seconds.map(({ at }) => at / 1e6)).toEqual([1, 2, 3, 4, 5, 6]);
-  for (const { at, requests, ...second } of seconds) {
-    const isIn = (time: number): boolean => time >= at && time < at + ms(1000);
-    const ended = simulation.history.filter((one) => one.outcome && isIn(one.finishedAt));
-    const took = ended
-      .filter(({ outcome, op }) => outcome === 'ok' && op.f !== 'read')
-      .map((one) => one.finishedAt - one.invokedAt)
-      .toSorted((a, b) => a - b);
-    expect({
-      ...second,
-      answered: requests.reduce((sum, { answered }) => sum + answered, 0),
-      closed: requests.reduce((sum, { closed }) => sum + closed, 0),
-    }).toEqual({
-      ...countOf(ended),
-      violations: violations.filter(({ time }) => isIn(time)).length,
-      writeP50: took[Math.ceil(took.length / 2) - 1] ?? null,
-    });
-  }
-});
+test.each(['cp', 'ap', 'tunable'] as const)(
+  '%s: each second of the series counts the operations that ended in it',
+  (mode) => {
+    const simulation = simulated({ mode, interventions: [cut(2500, ISLAND)] }, 6400);
+    const { seconds, violations } = simulation.measures();
+    expect(seconds.map(({ at }) => at / 1e6)).toEqual([1, 2, 3, 4, 5, 6]);
+    for (const { at, requests, ...second } of seconds) {
+      const isIn = (time: number): boolean => time >= at && time < at + ms(1000);
+      const ended = simulation.history.filter((one) => one.outcome && isIn(one.finishedAt));
+      const took = ended
+        .filter(({ outcome, op }) => outcome === 'ok' && op.f !== 'read')
+        .map((one) => one.finishedAt - one.invokedAt)
+        .toSorted((a, b) => a - b);
+      expect({
+        ...second,
+        answered: requests.reduce((sum, { answered }) => sum + answered, 0),
+        closed: requests.reduce((sum, { closed }) => sum + closed, 0),
+      }).toEqual({
+        ...countOf(ended),
+        violations: violations.filter(({ time }) => isIn(time)).length,
+        writeP50: took[Math.ceil(took.length / 2) - 1] ?? null,
+      });
+    }
+  },
+);
 
-test('a clone goes its own way, and a part with every key has the series of the whole', () => {
+test('a clone’s series is independent of the original, and the series over all keys equals the whole run’s', () => {
   const run = { mode: 'ap', interventions: [cut(2500, ISLAND)] } satisfies Partial<Run>;
   const simulation = simulated(run, 3400);
   const before = structuredClone(simulation.measures().seconds);

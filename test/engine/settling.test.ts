@@ -1,11 +1,16 @@
 /**
- * "In the end all copies agree" is decided only once they have had their chance: a run that ends sooner has
- * broken nothing, and one whose copies have no way to tell each other what they missed has.
+ * Tests the eventual consistency verdict. It stays unknown until replicas have had time to converge, and is
+ * violated if they have no way to exchange missed writes.
  */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { ladderOfRun } from '../../src/engine/index.ts';
-import type { DynamoWritten, Intervention, Mode, Scenario } from '../../src/engine/index.ts';
+import { modelReportOfRun } from '../../src/engine/index.ts';
+import type {
+  DynamoScenarioSettings,
+  Intervention,
+  Mode,
+  Scenario,
+} from '../../src/engine/index.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { ISLAND, ms, pay, runOf, simulated } from './runs.ts';
 
@@ -21,12 +26,15 @@ const heal: Intervention = { kind: 'heal', at: HEAL, fibres: ISLAND };
 interface Ends {
   readonly at: number;
   readonly mode?: Mode;
-  readonly dynamo?: DynamoWritten;
+  readonly dynamo?: DynamoScenarioSettings;
   readonly timeline?: readonly Intervention[];
   readonly initial?: Readonly<Record<string, number>>;
 }
 
-/** What the ladder says of a run of `mumbai` that ends at `at`, its wallet paid from on both sides of a cut. */
+/**
+ * Returns the eventual consistency verdict of a `mumbai` run that ends at `at`, with payments on both sides of a
+ * cut.
+ */
 function eventually({ at, mode = 'ap', dynamo = {}, timeline = [...during, heal], initial }: Ends) {
   const usual = mumbai.services['main']!;
   const main = {
@@ -43,19 +51,22 @@ function eventually({ at, mode = 'ap', dynamo = {}, timeline = [...during, heal]
     services: { main },
     timeline: [...timeline],
   };
-  const { verdict, why } = ladderOfRun(simulated(runOf({ scenario }))).rungs.eventual;
+  const { verdict, why } = modelReportOfRun(simulated(runOf({ scenario }))).rungs.eventual;
   return why === null ? verdict : `${verdict}: ${why}`;
 }
 
 const NOT_YET = 'unknown: unsettled';
-/** Nobody keeps a hint, and nobody compares notes. */
-const MUTE: DynamoWritten = { hintedHandoff: false, antiEntropyInterval: 0 };
+/** Disables hinted handoff and anti-entropy. */
+const NO_REPAIR: DynamoScenarioSettings = { hintedHandoff: false, antiEntropyInterval: 0 };
 
-describe('not decided', () => {
-  test.each<Mode>(['cp', 'ap', 'tunable'])('%s: while what was missed is on its way', (mode) => {
-    expect(eventually({ at: HEAL + 5, mode })).toBe(NOT_YET);
-    expect(eventually({ at: HEAL + ms(20_000), mode })).toBe('ok');
-  });
+describe('eventual consistency is undecided', () => {
+  test.each<Mode>(['cp', 'ap', 'tunable'])(
+    '%s: while missed writes are still in flight',
+    (mode) => {
+      expect(eventually({ at: HEAL + 5, mode })).toBe(NOT_YET);
+      expect(eventually({ at: HEAL + ms(20_000), mode })).toBe('ok');
+    },
+  );
 
   test.each<[string, Intervention]>([
     ['a cable is cut again', { kind: 'cut', at: HEAL + 1, fibres: ISLAND }],
@@ -66,35 +77,35 @@ describe('not decided', () => {
       'a cable loses everything',
       { kind: 'set', at: HEAL + 1, path: 'fibres.harbour.loss', value: 1 },
     ],
-  ])('%s', (_, fault) => {
+  ])('if at the end of the run %s', (_, fault) => {
     const timeline = [...during, heal, fault];
-    expect(eventually({ at: ms(60_000), dynamo: MUTE, timeline })).toBe(NOT_YET);
+    expect(eventually({ at: ms(60_000), dynamo: NO_REPAIR, timeline })).toBe(NOT_YET);
   });
 
-  test('a run too short for any quiet end', () => {
+  test('if the run ends right after a write', () => {
     expect(eventually({ at: ms(4000), timeline: [pay(ms(3990), 'asha', 100)] })).toBe(NOT_YET);
   });
 
-  test('copies that learn only by reads wait for a reader', () => {
-    const main = { ...mumbai.services['main']!, mode: 'ap' as const, dynamo: MUTE };
+  test('if replicas converge only by read repair and no read has happened', () => {
+    const main = { ...mumbai.services['main']!, mode: 'ap' as const, dynamo: NO_REPAIR };
     const scenario = {
       ...mumbai,
       duration: ms(60_000),
       services: { main },
       timeline: [...during, heal],
     };
-    const { rungs } = ladderOfRun(simulated(runOf({ scenario })));
+    const { rungs } = modelReportOfRun(simulated(runOf({ scenario })));
     expect(rungs.eventual.why).toBe('unsettled');
   });
 });
 
-describe('violated', () => {
-  test('copies that never tell each other what they missed', () => {
-    expect(eventually({ at: HEAL + ms(300), dynamo: MUTE })).toBe(NOT_YET);
-    expect(eventually({ at: HEAL + ms(3000), dynamo: MUTE })).toBe('violated');
+describe('eventual consistency is violated', () => {
+  test('if replicas have no mechanism to exchange missed writes', () => {
+    expect(eventually({ at: HEAL + ms(300), dynamo: NO_REPAIR })).toBe(NOT_YET);
+    expect(eventually({ at: HEAL + ms(3000), dynamo: NO_REPAIR })).toBe('violated');
   });
 
-  test('copies whose notes leave out some keys, once each pair has compared them', () => {
+  test('if anti-entropy skips some keys, once every pair of replicas has had time to sync', () => {
     const keys = Array.from({ length: 24 }, (_, i) => `wallet-${i}`);
     const change = { kind: 'pay', amount: 1 } as const;
     const asked = keys.map((key, i): Intervention => {
@@ -103,7 +114,7 @@ describe('violated', () => {
     });
     const timeline = [during[0]!, ...asked, heal];
     const initial = Object.fromEntries(keys.map((key) => [key, 100]));
-    const ends = (at: number, dynamo: DynamoWritten) =>
+    const ends = (at: number, dynamo: DynamoScenarioSettings) =>
       eventually({ at, timeline, initial, dynamo: { ...dynamo, hintedHandoff: false } });
     expect(ends(HEAL + ms(60_000), {})).toBe('ok');
     expect(ends(HEAL + ms(8000), { bug: 'merkle-skips-range' })).toBe(NOT_YET);
@@ -111,7 +122,7 @@ describe('violated', () => {
   });
 });
 
-test('a right system is never found to have broken it, whenever its run ends', () => {
+test('a correct system never violates eventual consistency, whenever its run ends', () => {
   fc.assert(
     fc.property(
       fc.constantFrom<Mode>('cp', 'ap', 'tunable'),

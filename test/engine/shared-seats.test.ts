@@ -1,13 +1,13 @@
-/** A stock that is shared out, through cuts, outages and changes of rule: no more is sold than there was. */
+/** Checks that a stock split into per-replica shares is never oversold across cuts, crashes and mode switches. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { KINDS } from '../../src/engine/data/index.ts';
-import type { Kind } from '../../src/engine/data/record.ts';
+import { KINDS } from '../../src/engine/datatypes/index.ts';
+import type { Kind } from '../../src/engine/datatypes/record.ts';
 import { ENGINE_REVISION, SYSTEMS } from '../../src/engine/index.ts';
 import type { Intervention, Run, Simulation } from '../../src/engine/index.ts';
 import { composeSimulation } from '../../src/engine/scenario/compose.ts';
 import { kindsAmong } from '../../src/engine/scenario/kinds.ts';
-import { wholeParts } from '../../src/engine/scenario/parts.ts';
+import { fullEngineParts } from '../../src/engine/scenario/parts.ts';
 import { resolveScenario } from '../../src/engine/scenario/settings.ts';
 import '../seeded.ts';
 import { ms } from './runs.ts';
@@ -15,7 +15,7 @@ import { ms } from './runs.ts';
 const { scenario: merging } = SYSTEMS.find(({ scenario }) => scenario.name === 'merging')!;
 const CABLES = ['mumbai-delhi', 'mumbai-bengaluru', 'delhi-bengaluru'];
 const PEOPLE = ['imran', 'priya', 'joseph'];
-/** Those of each city. */
+/** The links of each city, in the order of HOSTS. */
 const AROUND = [
   [CABLES[0]!, CABLES[1]!],
   [CABLES[0]!, CABLES[2]!],
@@ -33,7 +33,7 @@ const buy = (client: string, amount: number): Act => ({
   act: { kind: 'change', key: 'seats', change: { kind: 'pay', amount } },
 });
 
-/** Seats shared out, nobody buying but by hand. */
+/** A run of the seats service with the `shared-out` strategy and no workload. */
 function runOf(mode: 'cp' | 'ap', seed: number): Run {
   return {
     scenario: {
@@ -53,20 +53,20 @@ function runOf(mode: 'cp' | 'ap', seed: number): Run {
 function started(run: Run, shares: Kind): Simulation {
   const scenario = resolveScenario(run);
   if (!scenario.ok) throw new Error(scenario.problem.kind);
-  const parts = { ...wholeParts, kindsOf: kindsAmong({ ...KINDS, shares }) };
+  const parts = { ...fullEngineParts, kindsOf: kindsAmong({ ...KINDS, shares }) };
   return composeSimulation(run, scenario.value, parts, { measured: false });
 }
 
-/** All that people were told is theirs. */
+/** Returns the number of seats in acknowledged purchases. */
 const sold = ({ hands }: Simulation): number =>
   hands.reduce((sum, { op, outcome }) => {
     const bought = op.f === 'update' && op.change.kind === 'pay' && outcome === 'ok';
     return sum + (bought ? op.change.amount : 0);
   }, 0);
 
-/** Some seconds of one kind of weather: who is cut off, under which rule, and who buys how many. */
+/** A few seconds of a random run: the cut links, the mode, a crashed host and the purchases. */
 interface Phase {
-  /** Null: as it was. */
+  /** The links to cut. Null leaves the network unchanged. */
   readonly cut: string[] | null;
   readonly mode: 'cp' | 'ap' | null;
   readonly first: 'cut' | 'switch';
@@ -83,7 +83,7 @@ const phase: fc.Arbitrary<Phase> = fc.record({
     maxLength: 6,
   }),
 });
-const stories = fc.record({
+const plans = fc.record({
   mode: fc.constantFrom('cp', 'ap'),
   seed: fc.integer({ min: 1, max: 1000 }),
   phases: fc.array(phase, { minLength: 2, maxLength: 5 }),
@@ -111,7 +111,7 @@ function play(run: Simulation, phases: readonly Phase[]): void {
       : [...switched(mode), ...around])
       go(act, 500);
     if (down) go({ kind: 'crash', host: down }, 500);
-    // A majority has opened by then, and copies have heard of each other.
+    // Allow time for a leader to be elected and for replicas to exchange state.
     at += 3000;
     for (const [client, amount] of buys) go(buy(client, amount), 400);
     if (down) go({ kind: 'restart', host: down }, 1000);
@@ -120,10 +120,10 @@ function play(run: Simulation, phases: readonly Phase[]): void {
   run.runUntil(ms(at + 3000));
 }
 
-/** A story that ends with more seats sold than there are, if one is found. */
+/** Searches for a random run that oversells the seats. Returns the counterexample, or null. */
 const oversold = (shares: Kind) =>
   fc.check(
-    fc.property(stories, ({ mode, seed, phases }) => {
+    fc.property(plans, ({ mode, seed, phases }) => {
       const run = started(runOf(mode, seed), shares);
       play(run, phases);
       return sold(run) <= SEATS;
@@ -131,7 +131,7 @@ const oversold = (shares: Kind) =>
     { numRuns: process.env['PROVE'] ? 5000 : 60, endOnFailure: true },
   ).counterexample;
 
-test('never are more sold than there are, whoever was cut off when', () => {
+test('seats are never oversold under random partitions, crashes and mode switches', () => {
   expect(oversold(KINDS.shares)).toBeNull();
 });
 
@@ -146,11 +146,11 @@ test.each<[string, Kind]>([
         HOSTS.map((_, replica) => move!(content, { ...moving, replica })).reduce(join!),
     },
   ],
-])('found out: %s', (_, mistaken) => {
-  expect(oversold(mistaken)).not.toBeNull();
+])('seats are oversold with an injected bug: %s', (_, buggy) => {
+  expect(oversold(buggy)).not.toBeNull();
 });
 
-test('a majority sells all but the part of a city that it has not heard; then all is shared out anew', () => {
+test('a CP majority sells all but a partitioned city’s share, and the rest is redistributed after the repair', () => {
   const run = started(runOf('ap', 5), KINDS.shares);
   const go = (at: number, act: Act) => run.replay({ ...act, at: ms(at) });
   const [, , around] = AROUND;
@@ -159,7 +159,7 @@ test('a majority sells all but the part of a city that it has not heard; then al
   go(8000, buy('imran', 61));
   go(9000, buy('imran', 60));
   go(10_000, { kind: 'switch', service: 'seats', mode: 'ap' });
-  // What others sold Bengaluru cannot know, nor they what Bengaluru did.
+  // Neither side can know what the other has sold, so both fail.
   go(12_000, buy('joseph', 1));
   go(13_000, buy('imran', 1));
   go(14_000, { kind: 'heal', fibres: around! });

@@ -1,4 +1,4 @@
-/** Small scenarios written as a user would, and the report that `simulate` gives of them. */
+/** Helpers that build small scenarios and return their `simulate` report. */
 import { simulateRun } from '../../src/cli/report.ts';
 import type { Change, Intervention, Run, Scenario } from '../../src/engine/index.ts';
 import type { ServiceSettings } from '../../src/engine/scenario/types.ts';
@@ -7,7 +7,7 @@ import { ms, runOf } from './runs.ts';
 export const HOSTS = ['north', 'east', 'west'];
 const fixed = (time: number) => ({ kind: 'constant', micros: ms(time) }) as const;
 
-/** Three hosts 2 ms apart, each with a client of its own name that waits 10 s; the key is `stock`. */
+/** Three hosts 2 ms apart that hold the key `stock`. Each has a client of the same name with a 10 s deadline. */
 export function triangle(
   service: Partial<ServiceSettings>,
   more: Partial<Scenario> = {},
@@ -36,7 +36,7 @@ export function triangle(
   };
 }
 
-/** Times are in ms. */
+/** Returns a request that changes `key`. `at` is in ms. */
 export const changes = (
   at: number,
   client: string,
@@ -54,7 +54,7 @@ export const reads = (at: number, client: string): Intervention => ({
   act: { kind: 'check', key: 'stock' },
 });
 
-/** Between a host and the others, both ways. */
+/** Blocks or unblocks messages between `host` and `others` in both directions. `at` is in ms. */
 export const isolation = (
   kind: 'block' | 'unblock',
   at: number,

@@ -1,4 +1,4 @@
-/** A strategy is a named set of settings: what it sets, and what else may be set over it. */
+/** Tests strategies (named sets of settings): what they set, what overrides them, and their validation. */
 import { expect, test } from 'vitest';
 import {
   ENGINE_REVISION,
@@ -27,29 +27,29 @@ function boardsOf(settings: Setting[], more?: Partial<Run>) {
   return { mode, dynamo };
 }
 
-test('the last one that was chosen holds, whole', () => {
+test('only the last selected strategy applies', () => {
   const dynamo = { age: true, darkAfter: 10_000_000 };
   expect(boardsOf([choose('wait')])).toEqual({ mode: 'cp' });
   expect(boardsOf([choose('wait'), choose('say-how-old')])).toEqual({ mode: 'ap', dynamo });
   expect(boardsOf([choose('say-how-old'), choose('guess')])).toEqual({ mode: 'ap' });
 });
 
-test('the run’s own mode and settings come after it, wherever it stands', () => {
+test('a run’s mode and settings override its strategy, whatever their order', () => {
   expect(boardsOf([choose('guess')], { mode: 'tunable' }).mode).toBe('tunable');
   const dynamo = { age: true, darkAfter: 5_000_000 };
   const own = { path: OLD, value: 5_000_000 };
   expect(boardsOf([own, choose('say-how-old')])).toEqual({ mode: 'ap', dynamo });
-  // As shipped, what a strategy says is said.
+  // `asShipped` does not override values that a strategy sets.
   const shipped = [{ path: 'asShipped', value: true }, choose('say-how-old')];
   expect(boardsOf(shipped).dynamo).toMatchObject({ age: true, darkAfter: 10_000_000 });
 });
 
-test('each of them fits the scenario that offers it', () => {
+test('every strategy of the trains scenario is valid', () => {
   for (const name of Object.keys(trains.strategies!))
     expect(writtenScenario(runOf([choose(name)])).ok).toBe(true);
 });
 
-test('one that nobody knows is refused, and so is one that does not fit', () => {
+test('selecting an unknown or invalid strategy is rejected', () => {
   expect(resolveScenario(runOf([choose('hope')]))).toMatchObject({
     ok: false,
     problem: { kind: 'unknown-reference', path: 'strategy', parameters: { id: 'hope' } },
@@ -84,13 +84,13 @@ test.each<[string, Setting[], { kind: string; path: string }]>([
     [{ path: 'clients.0.host', value: 'nowhere' }],
     { kind: 'unknown-reference', path: 'strategies.odd.0.value' },
   ],
-])('whoever offers one that sets %s is told at once, and where', (_, odd, problem) => {
+])('a scenario whose strategy sets %s fails validation, with the path', (_, odd, problem) => {
   const scenario = { ...trains, strategies: { ...trains.strategies, odd } };
   expect(parseScenario(scenario)).toMatchObject({ ok: false, problem });
   expect(scenarioProblems(scenario)).toEqual([expect.objectContaining(problem)]);
 });
 
-test('settings that fit only together are no mistake', () => {
+test('a strategy whose settings are valid only in combination is accepted', () => {
   const elsewhere = [
     { path: 'clients.imran.service', value: 'likes' },
     { path: 'clients.imran.key', value: 'likes' },
@@ -99,7 +99,7 @@ test('settings that fit only together are no mistake', () => {
   expect(parseScenario(scenario).ok).toBe(true);
 });
 
-test('a promise may be owed by a strategy, if there is one of that name', () => {
+test('an invariant’s promisedIn may name a strategy only if that strategy exists', () => {
   const { strategies: _, ...without } = trains;
   expect(parseScenario(trains).ok).toBe(true);
   expect(parseScenario(without)).toMatchObject({
@@ -108,7 +108,7 @@ test('a promise may be owed by a strategy, if there is one of that name', () => 
   });
 });
 
-test('a link keeps the strategies and the choice', () => {
+test('a link preserves the scenario’s strategies and the selected one', () => {
   const run = runOf([choose('say-how-old')]);
   const encoded = encodeLink({ run, playhead: 0 });
   if (!encoded.ok) throw new Error('no link');

@@ -1,4 +1,4 @@
-/** What systems claim to show: the same runs as `systems`, fewer of them. */
+/** Checks each system's claims with the same runs as the `systems` command, but fewer of them. */
 import { describe, expect, test } from 'vitest';
 import { SYSTEMS, borneOut, createSimulation, resolveScenario } from '../../src/engine/index.ts';
 import { ENGINE_REVISION } from '../../src/engine/index.ts';
@@ -6,7 +6,7 @@ import { BUILT_IN_SYSTEMS, distinct, measureClaims, runName } from '../../src/en
 import { runOf } from '../../src/engine/systems/runs.ts';
 import { UPI } from '../../src/engine/systems/upi/index.ts';
 
-test('a range bears three runs in a hundred outside it, one value none', () => {
+test('a claimed range tolerates three outliers in a hundred runs; a claimed exact value tolerates none', () => {
   const nearly = [...Array.from({ length: 97 }, () => 5), 11, 11, 11];
   expect(borneOut({ range: [0, 10] }, nearly)).toMatchObject({ holds: true, within: 97 });
   expect(borneOut({ range: [0, 10] }, [...nearly.slice(1), 11]).holds).toBe(false);
@@ -14,14 +14,14 @@ test('a range bears three runs in a hundred outside it, one value none', () => {
   expect(borneOut({ range: [0, 4] }, [3, 3, 9]).holds).toBe(false);
 });
 
-test('what seldom happens is held to its mean once there are a hundred runs', () => {
+test('a claimed mean is enforced only once there are a hundred runs', () => {
   const claim = { range: [0, 5], mean: [1, 2] } as const;
   expect(borneOut(claim, [0, 0]).holds).toBe(true);
   expect(borneOut(claim, Array<number>(100).fill(0)).holds).toBe(false);
   expect(borneOut(claim, Array<number>(100).fill(1)).holds).toBe(true);
 });
 
-/** Of a system with many long runs, those for every day; `prove` makes all. */
+/** For systems with many long runs, the subset tested by default. `prove` runs them all. */
 const EVERY_DAY: Readonly<Record<string, readonly string[]>> = {
   merging: ['merge', 'shared-out'],
   'upi-evening': ['cut', 'storm-breaker', 'two-phase', 'hasty'],
@@ -29,7 +29,7 @@ const EVERY_DAY: Readonly<Record<string, readonly string[]>> = {
   'monsoon-2023': ['story'],
 };
 
-describe.each(BUILT_IN_SYSTEMS)('$scenario.name', (system) => {
+describe.each(BUILT_IN_SYSTEMS)('the $scenario.name system', (system) => {
   const { scenario, claims, preview = {} } = system;
 
   test('resolves in each of its setups', () => {
@@ -43,7 +43,7 @@ describe.each(BUILT_IN_SYSTEMS)('$scenario.name', (system) => {
     .map((setup) => [runName(system, setup), setup] as const)
     .filter(([name]) => few?.includes(name) ?? true);
 
-  test.each(setups)('%s shows what it claims', (_, setup) => {
+  test.each(setups)('satisfies its claims in the run %s', (_, setup) => {
     const values = measureClaims(system, setup, 7);
     expect(values.size).toBeGreaterThan(0);
     for (const [id, value] of values) {
@@ -53,7 +53,7 @@ describe.each(BUILT_IN_SYSTEMS)('$scenario.name', (system) => {
   });
 });
 
-test('a claim does not hold if the state that its fault waits for never comes', () => {
+test('a claim fails if the trigger state for its fault never occurs', () => {
   // Only two-phase commit has prepared participants.
   const { strategy: _, ...claim } = UPI.claims[0]!;
   const system = { ...UPI, scenario: { ...UPI.scenario, duration: 3_500_000 }, claims: [claim] };
@@ -63,7 +63,7 @@ test('a claim does not hold if the state that its fault waits for never comes', 
 test.each([
   ['trains', 'cut-ap'],
   ['upi', 'two-phase'],
-])('the released form of %s measures the same in its run %s', (name, run) => {
+])('the released API form of %s measures the same values in its run %s', (name, run) => {
   const position = SYSTEMS.findIndex(({ scenario }) => scenario.name === name);
   const [{ runs, claims, unmeasured }, system] = [SYSTEMS[position]!, BUILT_IN_SYSTEMS[position]!];
   const values = claims

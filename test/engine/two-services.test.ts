@@ -1,4 +1,4 @@
-/** A host runs one replica of each service: one clock, one network, one history. */
+/** Tests two services on the same hosts, which share the clocks, the network and the history. */
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { ClientSettings, Run, Scenario } from '../../src/engine/index.ts';
@@ -6,7 +6,7 @@ import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 
 const SECOND = 1_000_000;
 
-/** The Mumbai stage with a Raft register for money and a Dynamo key space for the feed. */
+/** The Mumbai scenario with a Raft service for money and a Dynamo service for the feed. */
 function twoServices(): Scenario {
   const { main } = mumbai.services;
   const crowd = mumbai.hosts.flatMap(({ id, site }) =>
@@ -56,7 +56,7 @@ const run: Run = {
   engineRevision: 1,
 };
 
-test('a Raft register and a Dynamo key space live on the same hosts', () => {
+test('Raft and Dynamo services on the same hosts keep their own guarantees through a partition and a crash', () => {
   const simulation = createSimulation(run);
   simulation.runUntil(15 * SECOND);
   const during = (service: string) =>
@@ -73,7 +73,7 @@ test('a Raft register and a Dynamo key space live on the same hosts', () => {
   ).not.toContain('ok');
   expect(during('feed').every(({ outcome }) => outcome === 'ok')).toBe(true);
 
-  // A crash takes every replica of the host; the restart brings all of them back.
+  // A crash takes down every replica on the host, and the restart brings them all back.
   const upAt = (at: number): readonly boolean[] => {
     simulation.runUntil(at);
     return simulation.replicas.filter(({ host }) => host === 2).map(({ up }) => up);

@@ -11,7 +11,7 @@ import { promisify } from 'node:util';
 import { build } from 'vite';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import type { ReaderName } from './readers.ts';
-import type { Shared } from './share.ts';
+import type { ShardResult } from './share.ts';
 
 vi.setConfig({ testTimeout: 3_000_000, hookTimeout: 300_000 });
 
@@ -38,8 +38,8 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-/** All cores take their share of the seeds. */
-async function fuzzed(reader: ReaderName, inputs: number): Promise<readonly Shared[]> {
+/** Fuzzes one parser in child processes: one by default, one per core with PROVE=1. */
+async function fuzzed(reader: ReaderName, inputs: number): Promise<readonly ShardResult[]> {
   const cores = PROVE ? availableParallelism() : 1;
   const each = Math.ceil(inputs / cores);
   const measured = Math.min(1000, Math.ceil(each / 20));
@@ -53,16 +53,16 @@ async function fuzzed(reader: ReaderName, inputs: number): Promise<readonly Shar
       ...seeds,
     ];
     const { stdout } = await promisify(execFile)(process.execPath, command);
-    return JSON.parse(stdout) as Shared;
+    return JSON.parse(stdout) as ShardResult;
   });
   return Promise.all(shares);
 }
 
-/** Functions called and blocks entered for one input: a sound scenario takes some ten thousand. */
+/** Limit on function calls plus blocks entered for one input. A valid scenario takes on the order of 10,000. */
 const WORK_MAX = 500_000;
 /** A system's scenario is resolved for each variant and strategy, and again in each round of leaving parts out. */
 const SYSTEM_WORK_MAX = 10_000_000;
-/** Bytes kept of all inputs together. */
+/** Limit on heap growth in bytes over all inputs. */
 const GROWN_MAX = 20_000_000;
 
 test.each([
@@ -70,16 +70,19 @@ test.each([
   ['scenarios', PROVE ? 50_000 : 250],
   ['systems', PROVE ? 10_000 : 100],
   ['histories', PROVE ? 50_000 : 500],
-] as const)('damaged %s, %i: each has its answer, in bounded work', async (reader, inputs) => {
-  const shares = await fuzzed(reader, inputs);
-  expect(shares.flatMap(({ crashes }) => crashes)).toEqual([]);
-  const answers = shares.flatMap((share) => Object.entries(share.answers));
-  expect(answers.reduce((sum, [, count]) => sum + count, 0)).toBe(inputs);
-  for (const { work, grown } of shares) {
-    expect(work.most).toBeGreaterThan(1_000);
-    expect(work.most, `seed ${work.seed}`).toBeLessThan(
-      reader === 'systems' ? SYSTEM_WORK_MAX : WORK_MAX,
-    );
-    expect(grown).toBeLessThan(GROWN_MAX);
-  }
-});
+] as const)(
+  'corrupted %s (%i inputs) are handled without a crash, in bounded work and memory',
+  async (reader, inputs) => {
+    const shares = await fuzzed(reader, inputs);
+    expect(shares.flatMap(({ crashes }) => crashes)).toEqual([]);
+    const answers = shares.flatMap((share) => Object.entries(share.answers));
+    expect(answers.reduce((sum, [, count]) => sum + count, 0)).toBe(inputs);
+    for (const { work, grown } of shares) {
+      expect(work.most).toBeGreaterThan(1_000);
+      expect(work.most, `seed ${work.seed}`).toBeLessThan(
+        reader === 'systems' ? SYSTEM_WORK_MAX : WORK_MAX,
+      );
+      expect(grown).toBeLessThan(GROWN_MAX);
+    }
+  },
+);

@@ -1,6 +1,6 @@
 /**
- * Whatever reads what strangers send, with sound examples to be damaged. An answer is a run or history,
- * or one of the declared problems; anything thrown is a crash.
+ * The fuzzed parsers, each with valid examples to corrupt. A parser must return a run, a history or a declared
+ * problem; any exception is a crash.
  */
 import { deflateSync, strToU8 } from 'fflate';
 import * as fc from 'fast-check';
@@ -9,35 +9,35 @@ import type { Run } from '../../src/engine/index.ts';
 import { loadText, runOf, systemOf, valuesOf } from '../../src/engine/internal.ts';
 import type { Dice } from '../../src/engine/swarm/dice.ts';
 import { drawRun } from '../../src/engine/swarm/draw.ts';
-import { ANYTHING } from '../../src/engine/swarm/profile.ts';
+import { DEFAULT_PROFILE } from '../../src/engine/swarm/profile.ts';
 import { TRAINS } from '../../src/engine/systems/trains/index.ts';
 import { UPI } from '../../src/engine/systems/upi/index.ts';
-import { readJson } from '../../src/files/json.ts';
-import { systemText } from '../../src/files/system-file.ts';
-import { judgeRecord, verdictOf } from '../../src/records/judge.ts';
+import { readJson } from '../../src/scenario-io/json.ts';
+import { systemText } from '../../src/scenario-io/system-file.ts';
+import { judgeRecord, recordVerdict } from '../../src/history-io/check.ts';
 import { decompress, fromBase64Url, toBase64Url } from '../../src/share/bytes.ts';
 import { DICTIONARY_1 } from '../../src/share/dictionary.ts';
 import { encodeLink } from '../../src/share/link.ts';
 import type { LinkProblem } from '../../src/share/link.ts';
-import { openFragment, openText } from '../../src/store/files/documents.ts';
-import type { Opened } from '../../src/store/files/documents.ts';
+import { openFragment, openText } from '../../src/store/persistence/documents.ts';
+import type { OpenResult } from '../../src/store/persistence/documents.ts';
 import { RICH } from '../links/rich.ts';
-import { NOTATIONS, historyArbitrary, read } from '../records/reading.ts';
-import { woundedData, woundedText } from './wounds.ts';
+import { NOTATIONS, historyArbitrary, read } from '../history-io/history-files.ts';
+import { corruptData, corruptText } from './corrupt.ts';
 
 export interface Reader {
-  /** Something that was sound once. */
+  /** Returns a randomly corrupted copy of a valid input. */
   readonly damaged: (dice: Dice) => string;
-  /** What becomes of it, in a word or two; throws when that is no answer. */
+  /** Parses the input and returns a short label for the result. Throws if the result is not a declared one. */
   readonly answer: (text: string, dice: Dice) => string;
 }
 
-const DRAWN = Array.from({ length: 12 }, (_, i) => drawRun(i + 1, ANYTHING));
+const DRAWN = Array.from({ length: 12 }, (_, i) => drawRun(i + 1, DEFAULT_PROFILE));
 const RELEASED = Object.values(
   import.meta.glob<string>('../links/*.link', { query: '?raw', import: 'default', eager: true }),
 ).map((text) => text.trim());
 
-/** A run that opens must be one to play, too: some are, for a moment. */
+/** An accepted run must also be playable, so a sample of them is simulated briefly. */
 const PLAYED_PERCENT = 2;
 const MOMENT = 50_000;
 const KINDS: Readonly<Record<LinkProblem['kind'], true>> = {
@@ -60,7 +60,7 @@ const KINDS: Readonly<Record<LinkProblem['kind'], true>> = {
   damaged: true,
 };
 
-function answerOf(opened: Opened, dice: Dice): string {
+function answerOf(opened: OpenResult, dice: Dice): string {
   if (!opened.ok) {
     const { kind, field } = opened.notice.parameters;
     if (!Object.hasOwn(KINDS, String(kind)) || typeof field !== 'string')
@@ -91,39 +91,42 @@ const TUPLES = LINKS.map((link) => {
   return inflated.text;
 });
 const DICTIONARY = strToU8(DICTIONARY_1);
-/** Characters that a link has room for as they are. */
+/** The most characters that fit in a link without compression. */
 const STORED_MAX = 11_000;
 
 const links: Reader = {
   damaged: (dice) => {
-    if (dice.chance(30)) return woundedText(dice.oneOf(LINKS), dice);
-    // Sound letters around unsound data: what only somebody on purpose makes.
+    if (dice.chance(30)) return corruptText(dice.oneOf(LINKS), dice);
+    // Valid encoding around corrupted data, as only a deliberately crafted link would have.
     const tuple = dice.oneOf(TUPLES);
     const text = dice.chance(20)
-      ? woundedText(tuple, dice)
-      : JSON.stringify(woundedData(JSON.parse(tuple), dice));
-    // To compress takes longer than to read; a stranger need not, where there is room.
+      ? corruptText(tuple, dice)
+      : JSON.stringify(corruptData(JSON.parse(tuple), dice));
+    // Compressing is slower than parsing, so usually store the data uncompressed if it fits.
     const level = text.length < STORED_MAX && dice.chance(80) ? 0 : 1;
     return `1.${toBase64Url(deflateSync(strToU8(text), { level, dictionary: DICTIONARY }))}`;
   },
   answer: (text, dice) => answerOf(openFragment(text), dice),
 };
 
-/** The bound on work is one for small files. The evening only adds a crowd to `upi`; `paytm` keeps a few of its own. */
-const STAGES = BUILT_IN.filter(({ name }) => name !== 'upi-evening').map((stage) =>
-  stage.name === 'paytm'
-    ? { ...stage, clients: stage.clients.filter(({ workload }, i) => !workload || i % 30 === 0) }
-    : stage,
+/** The work limit assumes small files, so drop `upi-evening` (just `upi` plus a crowd) and most of `paytm`'s crowd. */
+const SMALL_SCENARIOS = BUILT_IN.filter(({ name }) => name !== 'upi-evening').map((builtIn) =>
+  builtIn.name === 'paytm'
+    ? {
+        ...builtIn,
+        clients: builtIn.clients.filter(({ workload }, i) => !workload || i % 30 === 0),
+      }
+    : builtIn,
 );
-const FILES = [...STAGES, RICH, ...DRAWN, ...DRAWN.map(({ scenario }) => scenario)].map((file) =>
-  JSON.stringify(file),
+const FILES = [...SMALL_SCENARIOS, RICH, ...DRAWN, ...DRAWN.map(({ scenario }) => scenario)].map(
+  (file) => JSON.stringify(file),
 );
 
 const scenarios: Reader = {
   damaged: (dice) => {
     const file = dice.oneOf(FILES);
-    if (dice.chance(20)) return woundedText(file, dice);
-    return JSON.stringify(woundedData(JSON.parse(file), dice));
+    if (dice.chance(20)) return corruptText(file, dice);
+    return JSON.stringify(corruptData(JSON.parse(file), dice));
   },
   answer: (text, dice) => answerOf(openText(text), dice),
 };
@@ -138,10 +141,10 @@ const SYSTEMS = await Promise.all(
 const systems: Reader = {
   damaged: (dice) => {
     const file = dice.oneOf(SYSTEMS);
-    if (dice.chance(20)) return woundedText(file, dice);
+    if (dice.chance(20)) return corruptText(file, dice);
     const { scenario, ...rest } = JSON.parse(file) as { scenario: unknown };
-    if (dice.chance(30)) return JSON.stringify({ ...rest, scenario: woundedData(scenario, dice) });
-    return JSON.stringify(Object.assign({ scenario }, woundedData(rest, dice)));
+    if (dice.chance(30)) return JSON.stringify({ ...rest, scenario: corruptData(scenario, dice) });
+    return JSON.stringify(Object.assign({ scenario }, corruptData(rest, dice)));
   },
   answer: (text, dice) => {
     const json = readJson(text);
@@ -160,9 +163,11 @@ const RECORDED = fc
   .flatMap((history) => NOTATIONS.map((write) => write(history)));
 
 const histories: Reader = {
-  damaged: (dice) => woundedText(dice.oneOf(RECORDED), dice),
+  damaged: (dice) => corruptText(dice.oneOf(RECORDED), dice),
   answer: (text) => {
-    const found = read(text).map((record) => verdictOf(judgeRecord(record, { maxSteps: 1_000 })));
+    const found = read(text).map((record) =>
+      recordVerdict(judgeRecord(record, { maxSteps: 1_000 })),
+    );
     if (found.length === 0) throw new Error('a file without any answer');
     return found[0]!;
   },

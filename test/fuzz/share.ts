@@ -1,22 +1,22 @@
 /**
- * A share of the fuzzing, in a process of its own: `node share.mjs READER FROM TO MEASURED` tries the
- * inputs of these seeds and prints what became of them as JSON. The work of the first `MEASURED` is
- * counted, never timed: functions called and blocks entered, as V8 counts them for coverage.
+ * One fuzzing shard, run as a process: `node share.mjs READER FROM TO MEASURED` tries the inputs for these seeds
+ * and prints the results as JSON. For the first `MEASURED` inputs, work is counted with V8's coverage counters
+ * (calls and blocks entered) rather than timed.
  */
 import { Session } from 'node:inspector/promises';
 import { Dice } from '../../src/engine/swarm/dice.ts';
 import { READERS } from './readers.ts';
 import type { ReaderName } from './readers.ts';
 
-export interface Shared {
-  /** How often each answer was given. */
+export interface ShardResult {
+  /** The number of inputs that gave each result. */
   readonly answers: Readonly<Record<string, number>>;
-  /** The first ones, each with the seed that makes its input again. */
+  /** The first few crashes, each with the seed that reproduces its input. */
   readonly crashes: readonly string[];
   readonly crashed: number;
-  /** The most work that an input took, and its seed. */
+  /** The most work done for one input, and that input's seed. */
   readonly work: { readonly most: number; readonly seed: number };
-  /** Bytes of the heap that are still held at the end, beyond those of the first thousand. */
+  /** Heap growth in bytes between the first thousand inputs and the end. */
   readonly grown: number;
 }
 
@@ -36,13 +36,13 @@ function attempt(seed: number): void {
     answers[given] = (answers[given] ?? 0) + 1;
   } catch (error) {
     crashed++;
-    const told = error instanceof Error ? (error.stack ?? error.message) : String(error);
-    if (crashes.length < 5) crashes.push(`${name} ${seed}: ${told}`);
+    const details = error instanceof Error ? (error.stack ?? error.message) : String(error);
+    if (crashes.length < 5) crashes.push(`${name} ${seed}: ${details}`);
   }
   if (Object.hasOwn(Object.prototype, 'polluted')) throw new Error(`${name} ${seed}: polluted`);
 }
 
-/** Blocks nest: each entry of each is counted once. */
+/** Returns the number of function calls and block entries since the previous call. */
 async function entered(session: Session): Promise<number> {
   const { result } = await session.post('Profiler.takePreciseCoverage');
   const ranges = result
@@ -51,7 +51,7 @@ async function entered(session: Session): Promise<number> {
   return ranges.reduce((sum, { count }) => sum + count, 0);
 }
 
-async function mostWork(seeds: number): Promise<Shared['work']> {
+async function mostWork(seeds: number): Promise<ShardResult['work']> {
   const session = new Session();
   session.connect();
   await session.post('Profiler.enable');
@@ -64,7 +64,7 @@ async function mostWork(seeds: number): Promise<Shared['work']> {
     try {
       answer(text, dice);
     } catch {
-      // It is counted as a crash below.
+      // The main loop below reports this input as a crash.
     }
     const most = await entered(session);
     if (most > work.most) work = { most, seed };
@@ -74,16 +74,16 @@ async function mostWork(seeds: number): Promise<Shared['work']> {
   return work;
 }
 
-function held(): number {
+function heapUsed(): number {
   (globalThis as { gc?: () => void }).gc?.();
   return process.memoryUsage().heapUsed;
 }
 
 const work = await mostWork(Number(measured));
-let before = held();
+let before = heapUsed();
 for (let seed = first; seed < end; seed++) {
   attempt(seed);
-  if (seed === first + 1000) before = held();
+  if (seed === first + 1000) before = heapUsed();
 }
-const shared: Shared = { answers, crashes, crashed, work, grown: held() - before };
+const shared: ShardResult = { answers, crashes, crashed, work, grown: heapUsed() - before };
 process.stdout.write(JSON.stringify(shared));

@@ -1,8 +1,8 @@
-/** The worker that runs lessons, in this thread: it answers when it is told to work. */
-import type { OpenExaminer } from '../../src/worker/trial/client.ts';
-import { examiner } from '../../src/worker/trial/examine.ts';
+/** An in-thread stand-in for the lesson worker. It handles queued requests only when `work` is called. */
+import type { OpenExaminer } from '../../src/worker/batch/client.ts';
+import { examiner } from '../../src/worker/batch/examine.ts';
 
-/** `withSeeds`: whether bets are also held against other weather, which is twenty times the work. */
+/** `withSeeds` also checks predictions against other seeds, which is twenty times the work. */
 export function examinerHere(withSeeds = false) {
   const waiting: (() => void)[] = [];
   const open: OpenExaminer = (hear) => {

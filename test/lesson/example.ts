@@ -1,4 +1,4 @@
-/** The documentation's example, as it stands on its page. */
+/** The lesson documentation page, from which the example lesson is extracted. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Lesson } from '../../src/engine/index.ts';

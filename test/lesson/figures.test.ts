@@ -1,24 +1,24 @@
-/** Figures draw what their runs did, and a bet's result shows numbers that have settled. */
+/** Checks that lesson figures match their runs, and that the numbers shown have settled. */
 import { describe, expect, test } from 'vitest';
 import {
   LESSONS,
-  Reader,
+  LessonEvaluator,
   markStep,
   parseLesson,
   scenesOf,
   withSeed,
 } from '../../src/engine/index.ts';
-import type { Drawing, FigureBox, Lesson, LessonStep } from '../../src/engine/index.ts';
+import type { FigureData, FigureBox, Lesson, LessonStep } from '../../src/engine/index.ts';
 import { FIGURES } from '../../src/engine/lesson/types.ts';
 import { builtInLesson } from '../../src/store/lesson/talks.ts';
-import { loadLearn } from '../../src/words/load-learn.ts';
+import { loadLearn } from '../../src/i18n/load-learn.ts';
 
 const SEEDS = process.env['PROVE'] ? [7, 1, 2, 3, 4] : [7];
 
-function drawn<As extends Drawing['as']>(as: As, lesson: Lesson, step: number) {
+function drawn<As extends FigureData['as']>(as: As, lesson: Lesson, step: number) {
   const { drawing } = markStep(lesson.steps[step]!, scenesOf(lesson)[step]!);
   expect(drawing?.as).toBe(as);
-  return drawing as Extract<Drawing, { as: As }>;
+  return drawing as Extract<FigureData, { as: As }>;
 }
 
 const lessonOf = (id: string): Lesson => builtInLesson(id)!;
@@ -36,11 +36,11 @@ const grid = (lesson: Lesson, step: number) =>
       `${client} ${did} ${value}: ${hosts.length} ${outcome}`,
   );
 
-describe.each(SEEDS)('with seed %i', (seed) => {
-  test('each city’s likes are what it showed in the partition, and add up to every replica', () => {
+describe.each(SEEDS)('lesson figures with seed %i', (seed) => {
+  test('the likes that each city shows during the partition add up to every replica’s merged total', () => {
     const likes = withSeed(lessonOf('likes'), seed);
     const shows = ['mumbai', 'delhi', 'bengaluru'].map((city) => `${city}-1.shows`);
-    const reader = new Reader();
+    const reader = new LessonEvaluator();
     const [apart, merged] = [1, 2].map((step) =>
       Object.values(reader.read(shows, scenesOf(likes)[step]!, null)),
     );
@@ -57,7 +57,7 @@ describe.each(SEEDS)('with seed %i', (seed) => {
     expect(cp!.p50).toBeGreaterThan(50_000);
     expect([ap!.violations > 0, cp!.violations]).toEqual([true, 0]);
     const shows = ['nariman-point', 'worli', 'bkc', 'andheri', 'vashi'].map((id) => `${id}.shows`);
-    const balances = Object.values(new Reader().read(shows, scenesOf(sunny)[2]!, null));
+    const balances = Object.values(new LessonEvaluator().read(shows, scenesOf(sunny)[2]!, null));
     expect([...new Set(balances)]).toEqual([expect.any(Number)]);
   });
 
@@ -77,7 +77,7 @@ test('a read repair is not drawn as the reader’s write', () => {
   ]);
 });
 
-test('a payment is confirmed where it reaches the replicas that it needs', () => {
+test('the figure shows a payment as acknowledged only if it reaches the replicas it needs', () => {
   expect(grid(lessonOf('refuse'), 3)).toEqual(['asha reached 3: 4 ok', 'ravi reached 3: 1 failed']);
   expect(grid(lessonOf('quorum'), 3)).toEqual([
     'asha reached 5: 2 failed',
@@ -85,7 +85,7 @@ test('a payment is confirmed where it reaches the replicas that it needs', () =>
   ]);
 });
 
-test('a write is called lost only after the repair, and the clocks decide which', () => {
+test('the figure marks a write as lost only after the repair, and clock skew changes which write', () => {
   const always = lessonOf('always');
   expect(boxes(always, 2).join()).not.toMatch(/lost|kept/);
   expect(boxes(always, 3)).toEqual([
@@ -97,7 +97,7 @@ test('a write is called lost only after the repair, and the clocks decide which'
   expect(boxes(skewed, 3).join()).toMatch(/100 kept.*200 lost/);
 });
 
-test('a board is stale after a confirmed write, and not after a refused one', () => {
+test('the figure marks a board as stale after an acknowledged write, but not after a failed one', () => {
   const boards = lessonOf('boards');
   expect(boxes(boards, 2)).toEqual(['mumbai-central 1 cut andheri 7 stale whole borivali 7 stale']);
   expect(boxes(boards, 3)).toEqual([
@@ -105,7 +105,7 @@ test('a board is stale after a confirmed write, and not after a refused one', ()
   ]);
 });
 
-test('two runs are drawn from the payer to the reader or the leader', () => {
+test('a two-run figure shows each run’s path from the payer to the reader or the leader', () => {
   expect(boxes(lessonOf('beat'), 3)).toEqual([
     'asha ok mumbai 100 cut delhi 500 ravi 500 stale',
     'asha - mumbai 500 cut delhi 500 ravi 500',
@@ -120,14 +120,14 @@ test('two runs are drawn from the payer to the reader or the leader', () => {
   ]);
 });
 
-describe('in a lesson file', () => {
+describe('figures in a lesson file', () => {
   const written = (step: LessonStep): Lesson => ({
     ...lessonOf('refuse'),
     steps: [step],
     words: { en: { title: 'Title' } },
   });
 
-  test.each(FIGURES)('%s can be drawn of a run in which nothing has happened', (kind) => {
+  test.each(FIGURES)('%s can be drawn for a run with no operations', (kind) => {
     const lesson = written({ figure: { kind, say: 'title' } });
     expect(parseLesson(lesson).ok).toBe(true);
     const { drawing } = markStep(lesson.steps[0]!, scenesOf(lesson)[0]!);
@@ -142,7 +142,7 @@ describe('in a lesson file', () => {
       'steps.0.figure',
       { figure: { kind: 'sum', say: 'title' }, exercise: { goal: [['paid', 'is', 1]] } },
     ],
-  ])('a faulty figure is refused at %s', (path, step) => {
+  ])('an invalid figure is rejected at %s', (path, step) => {
     expect(parseLesson(written(step as LessonStep))).toMatchObject({
       ok: false,
       problem: { path },
@@ -151,10 +151,10 @@ describe('in a lesson file', () => {
 });
 
 test.each(['en', 'hi-Latn', 'hi'] as const)(
-  'lessons 1 to 8 name the terms in %s',
+  'lessons 1 to 8 mention every key technical term in %s',
   async (language) => {
     const words: Record<string, Record<string, string>> = (await loadLearn(language)).lessons;
-    // What every reader sees, whichever option they choose.
+    // The text that every reader sees, whichever options they choose.
     const seen = LESSONS.slice(0, 8)
       .flatMap(({ id, steps }) =>
         steps.flatMap(({ say, figure }) => [say, figure?.say].map((key) => words[id]![key ?? ''])),
@@ -167,16 +167,23 @@ test.each(['en', 'hi-Latn', 'hi'] as const)(
   },
 );
 
-test.each(['reach', 'quorums'] as const)('%s under CP counts no crashed replica', (kind) => {
-  const refuse = lessonOf('refuse');
-  const crashes = ['worli', 'andheri', 'vashi'].map((host) => ({ after: 0, kind: 'crash', host }));
-  const [payment] = refuse.steps[0]!.acts!;
-  const step = {
-    acts: [...crashes, payment],
-    plays: 2_000_000,
-    figure: { kind, say: 'reach' },
-  } as LessonStep;
-  expect(grid({ ...refuse, steps: [step] }, 0)).toEqual([
-    expect.stringMatching(/^asha reached 3: 2 /),
-  ]);
-});
+test.each(['reach', 'quorums'] as const)(
+  'the %s figure under CP does not count crashed replicas',
+  (kind) => {
+    const refuse = lessonOf('refuse');
+    const crashes = ['worli', 'andheri', 'vashi'].map((host) => ({
+      after: 0,
+      kind: 'crash',
+      host,
+    }));
+    const [payment] = refuse.steps[0]!.acts!;
+    const step = {
+      acts: [...crashes, payment],
+      plays: 2_000_000,
+      figure: { kind, say: 'reach' },
+    } as LessonStep;
+    expect(grid({ ...refuse, steps: [step] }, 0)).toEqual([
+      expect.stringMatching(/^asha reached 3: 2 /),
+    ]);
+  },
+);

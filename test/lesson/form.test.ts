@@ -1,13 +1,13 @@
-/** The form of a lesson: the documentation's example, what is refused, readings, and the rules of an exercise. */
+/** Tests the lesson format: the documented example, validation, readings and the rules of exercises. */
 import { describe, expect, test } from 'vitest';
 import {
-  READINGS,
-  Reader,
+  LESSON_READINGS,
+  LessonEvaluator,
   conductIn,
   isMet,
   parseLesson,
   scenesOf,
-  walk,
+  walkLesson,
   withSeed,
 } from '../../src/engine/index.ts';
 import type { Condition, Intervention, Lesson, Run } from '../../src/engine/index.ts';
@@ -17,30 +17,30 @@ import { ISLAND, ms, pay, runOf } from '../engine/runs.ts';
 import { EXAMPLE, PAGE, lessonOf } from './example.ts';
 
 const example = lessonOf(EXAMPLE);
-const rightIn = (lesson: Lesson) => [...walk(lesson)][2]!.right;
+const rightIn = (lesson: Lesson) => [...walkLesson(lesson)][2]!.right;
 
-describe('the documentation', () => {
-  test('has an example that runs as it says', () => {
-    expect([...walk(example)].map(({ holds }) => holds)).not.toContain(false);
+describe('the lesson documentation', () => {
+  test('has an example whose conditions all hold', () => {
+    expect([...walkLesson(example)].map(({ holds }) => holds)).not.toContain(false);
     expect(rightIn(example)).toEqual([1]);
   });
 
   test('names every reading', () => {
     expect(
-      Object.keys(READINGS).filter((kind) => !new RegExp(`[\`.]${kind}[\`.]`).test(PAGE)),
+      Object.keys(LESSON_READINGS).filter((kind) => !new RegExp(`[\`.]${kind}[\`.]`).test(PAGE)),
     ).toEqual([]);
   });
 });
 
-describe('a bet that nobody touches has another right option', () => {
-  test('when the cut comes earlier', () => {
+describe('the correct option of an unchanged prediction is computed from the run', () => {
+  test('it changes when the cut comes earlier', () => {
     const earlier = lessonOf(EXAMPLE.replace('"40 ms"', '"15 ms"'));
     expect(earlier.steps[2]!.bet).toEqual(example.steps[2]!.bet);
     const seeds = Array.from({ length: process.env['PROVE'] ? 20 : 2 }, (_, i) => i + 1);
     expect(seeds.map((seed) => rightIn(withSeed(earlier, seed)))).toEqual(seeds.map(() => [0]));
   });
 
-  test('when the scenario keeps Ravi in the south', () => {
+  test('it changes when Ravi is placed in the south', () => {
     const settings = ['host', 'site'].map((field) => ({
       path: `clients.ravi.${field}`,
       value: 'worli',
@@ -48,15 +48,15 @@ describe('a bet that nobody touches has another right option', () => {
     expect(rightIn({ ...example, run: { ...example.run, settings } })).toEqual([2]);
   });
 
-  test('and none when the wallet holds more', () => {
+  test('no option is correct when the wallet holds more', () => {
     const settings = [{ path: 'services.main.initial.wallet', value: 1000 }];
-    const marks = [...walk({ ...example, run: { ...example.run, settings } })];
+    const marks = [...walkLesson({ ...example, run: { ...example.run, settings } })];
     expect(marks[2]).toMatchObject({ right: [], readings: { 'ravi.sees': 800 } });
     expect(marks[1]!.holds).toBe(false);
   });
 });
 
-describe('a lesson is refused with the field that is wrong', () => {
+describe('lesson validation', () => {
   test.each([
     ['"version": 1', '"version": 2', 'wrong-type', 'version'],
     ['"mumbai"', '"pune"', 'unknown-reference', 'steps.0.scenario'],
@@ -99,7 +99,7 @@ describe('a lesson is refused with the field that is wrong', () => {
       'steps.4.acts',
     ],
     ['"Pending"', JSON.stringify('x'.repeat(241)), 'too-large', 'words.en.title'],
-  ])('%s as %s', (from, to, kind, path) => {
+  ])('reports the right field when %s is replaced by %s', (from, to, kind, path) => {
     expect(EXAMPLE).toContain(from);
     expect(readLessonText(EXAMPLE.replace(from, to))).toMatchObject({
       ok: false,
@@ -107,7 +107,7 @@ describe('a lesson is refused with the field that is wrong', () => {
     });
   });
 
-  test('more steps than the limit, and what is no object', () => {
+  test('rejects too many steps, and data that is not an object', () => {
     const steps = Array.from({ length: 25 }, () => ({}));
     expect(parseLesson({ ...example, steps })).toMatchObject({
       problem: { kind: 'too-large', path: 'steps' },
@@ -115,13 +115,13 @@ describe('a lesson is refused with the field that is wrong', () => {
     for (const data of [null, 7, 'lesson', []]) expect(parseLesson(data).ok).toBe(false);
   });
 
-  test('but not for a byte order mark, a comment or Windows line ends', () => {
+  test('accepts a byte order mark, a comment and Windows line endings', () => {
     expect(lessonOf(`\uFEFF// Class 9\n${EXAMPLE}`.replaceAll('\n', '\r\n'))).toEqual(example);
   });
 });
 
-describe('links', () => {
-  test('keep an own lesson and its step, and fit a QR code', () => {
+describe('lesson links', () => {
+  test('carry a custom lesson and its step, and are short enough for a QR code', () => {
     const fragment = fragmentOf({ lesson: example, step: 2 });
     expect(decodeLink(fragment)).toMatchObject({
       value: { lesson: { of: example, step: 2, talk: 0 } },
@@ -129,7 +129,7 @@ describe('links', () => {
     expect(fragment.length).toBeLessThan(1500);
   });
 
-  test('are refused when the place in a lesson is none', () => {
+  test('are rejected when the step index is invalid', () => {
     const link = encodeLink({
       run: runOf({}),
       playhead: 0,
@@ -150,16 +150,16 @@ test.each<[Condition, boolean]>([
   [['asha.sees', '<=', 5], false],
   [['asha.sees', 'is', null], true],
   [['asha.says', 'in', ['failed', 'unknown']], false],
-])('%j is met: %s', (condition, met) => {
+])('the condition %j evaluates to %s', (condition, met) => {
   expect(isMet(condition, { lost: 2, stale: 3, 'asha.says': 'ok', 'asha.sees': null })).toBe(met);
 });
 
-describe('readings', () => {
+describe('lesson readings', () => {
   const cut = (millis: number): Intervention => ({ kind: 'cut', at: ms(millis), fibres: ISLAND });
   const heal = (millis: number): Intervention => ({ kind: 'heal', at: ms(millis), fibres: ISLAND });
   const read = (names: readonly string[], run: Partial<Run>) =>
     Object.values(
-      new Reader().read(
+      new LessonEvaluator().read(
         names,
         { run: runOf({ seed: 7, ...run }), until: ms(8000), shown: null },
         null,
@@ -186,11 +186,14 @@ describe('readings', () => {
       [hers, cut(1035), heal(2500), pay(ms(4000), 'asha', 200), cut(4035)],
       [0, 400, 0, 0],
     ],
-  ])('of a pending payment that %s', (_, interventions, books) => {
-    expect(read(BOOKS, { mode: 'cp', interventions })).toEqual(books);
-  });
+  ])(
+    'give the acknowledged and debited amounts for a pending payment that %s',
+    (_, interventions, books) => {
+      expect(read(BOOKS, { mode: 'cp', interventions })).toEqual(books);
+    },
+  );
 
-  test('of a confirmed payment that was overwritten', () => {
+  test('report an acknowledged payment that was overwritten as lost', () => {
     const interventions = [cut(500), hers, pay(ms(1500), 'ravi', 300), heal(2000)];
     const names = [
       ...BOOKS,
@@ -206,8 +209,8 @@ describe('readings', () => {
     ]);
   });
 
-  test('are the same whether a run is read once or moment by moment, also after it was changed', () => {
-    const reader = new Reader();
+  test('come from the same state whether a run is read afresh or incrementally, even after it changes', () => {
+    const reader = new LessonEvaluator();
     const first = runOf({ mode: 'cp', interventions: [hers] });
     const changed = { ...first, interventions: [hers, cut(1035)] };
     const sittings = [
@@ -219,26 +222,26 @@ describe('readings', () => {
     ] as const;
     for (const [run, millis] of sittings) {
       const sitting = { run, until: ms(millis), shown: null };
-      expect(reader.hashAt(sitting)).toBe(new Reader().hashAt(sitting));
+      expect(reader.hashAt(sitting)).toBe(new LessonEvaluator().hashAt(sitting));
     }
   });
 });
 
-describe('a try at an exercise', () => {
+describe('an attempt at an exercise', () => {
   const exercise = example.steps[3]!.exercise!;
   const set = { ...scenesOf(example)[3]!.run, interventions: [pay(ms(500), 'ravi', 50)] };
-  const hands = (count: number, client = 'asha') => [
+  const withPayments = (count: number, client = 'asha') => [
     ...set.interventions,
     ...Array.from({ length: count }, (_, i) => pay(ms(2000 * (i + 1)), client, 50)),
   ];
 
   test.each<[string, Partial<Run>, string | null]>([
-    ['as many acts as it allows', { interventions: hands(4) }, null],
-    ['one act more', { interventions: hands(5) }, 'too-many'],
-    ['another phone', { interventions: hands(1, 'ravi') }, 'not-free'],
+    ['as many acts as it allows', { interventions: withPayments(4) }, null],
+    ['one act more', { interventions: withPayments(5) }, 'too-many'],
+    ['another phone', { interventions: withPayments(1, 'ravi') }, 'not-free'],
     [
       'another kind of act',
-      { interventions: [...hands(0), { kind: 'crash', at: ms(900), host: 'bkc' }] },
+      { interventions: [...withPayments(0), { kind: 'crash', at: ms(900), host: 'bkc' }] },
       'not-free',
     ],
     ['an act of the lesson taken back', { interventions: [] }, 'not-free'],
@@ -250,7 +253,7 @@ describe('a try at an exercise', () => {
       { settings: [{ path: 'services.main.initial.wallet', value: 9 }] },
       'not-free',
     ],
-  ])('with %s', (_, change, foul) => {
+  ])('is checked against the exercise’s rules: %s', (_, change, foul) => {
     expect(conductIn(exercise, set, { ...set, ...change }).foul).toBe(foul);
   });
 });

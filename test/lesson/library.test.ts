@@ -1,30 +1,30 @@
-/** The built-in lessons: true of their runs, one right option under any weather, solvable, and short. */
+/** Checks that the built-in lessons match their runs across seeds, are solvable, and are short. */
 import { describe, expect, test } from 'vitest';
 import {
   LESSONS,
-  Reader,
+  LessonEvaluator,
   allMet,
   conductIn,
   parseLesson,
   readingsIn,
   scenesOf,
   trySpace,
-  walk,
+  walkLesson,
   withSeed,
   wordsOf,
 } from '../../src/engine/index.ts';
 import type { Lesson } from '../../src/engine/index.ts';
-import { LANGUAGES, decodeLink } from '../../src/share/link.ts';
+import { LINK_LANGUAGES, decodeLink } from '../../src/share/link.ts';
 import { SHEET, TALKS, builtInLesson, minutesOf, stopsOf } from '../../src/store/lesson/talks.ts';
-import { loadLearn } from '../../src/words/load-learn.ts';
+import { loadLearn } from '../../src/i18n/load-learn.ts';
 
 import solutions from './solutions.json' with { type: 'json' };
 
-/** Lessons with crowds take a second a run. */
+/** The number of extra seeds to test. Lessons with crowds take a second per run, so by default get none. */
 const seedsOf = ({ id }: Lesson): number =>
   process.env['PROVE'] ? 20 : ['likes', 'boards', 'sunny'].includes(id) ? 0 : 2;
 
-/** What the lessons mean to teach. Their data does not know it. */
+/** The intended correct option of each prediction. The lesson data does not store these. */
 const RIGHT: Readonly<Record<string, readonly string[]>> = {
   refuse: ['ashaOnly'],
   always: ['rs200'],
@@ -39,11 +39,11 @@ const RIGHT: Readonly<Record<string, readonly string[]>> = {
   story: ['north', 'no', 'rs200'],
 };
 
-/** Tasks that are set to be found impossible. */
-const HOPELESS = ['quorum andRight', 'beat choose'];
+/** Exercises that deliberately have no solution. */
+const UNSOLVABLE = ['quorum andRight', 'beat choose'];
 
-describe.each(LESSONS)('$id', (lesson) => {
-  test('says what is so, has one right option in each bet, and begins no exercise solved', () => {
+describe.each(LESSONS)('the $id lesson', (lesson) => {
+  test('has true statements, one correct option per prediction, and no exercise that starts solved', () => {
     const seeds = [
       lesson.run.seed,
       ...Array.from({ length: seedsOf(lesson) }, (_, i) =>
@@ -51,7 +51,7 @@ describe.each(LESSONS)('$id', (lesson) => {
       ),
     ];
     for (const seed of seeds) {
-      const steps = [...walk(withSeed(lesson, seed))].map((marked, i) => ({
+      const steps = [...walkLesson(withSeed(lesson, seed))].map((marked, i) => ({
         ...lesson.steps[i]!,
         marked,
       }));
@@ -71,33 +71,39 @@ describe.each(LESSONS)('$id', (lesson) => {
     }
   });
 
-  test.each(LANGUAGES)('is a lesson that anybody could have written, in %s', async (language) => {
-    const all: Record<string, Record<string, string>> = (await loadLearn(language)).lessons;
-    const words = all[lesson.id]!;
-    const written = { ...lesson, words: { [language]: words } };
-    expect(parseLesson(JSON.parse(JSON.stringify(written)))).toEqual({ ok: true, value: written });
-    const used = lesson.steps.flatMap((step) => [
-      ...wordsOf(step),
-      ...(step.exercise?.space?.flatMap(({ values }) => values) ?? []),
-    ]);
-    expect(Object.keys(words).filter((key) => !used.includes(key))).toEqual(['title', 'aim']);
-    expect(Object.values(words).filter((text) => text.split(/\s+/).length > 25)).toEqual([]);
-    for (const { say = '', holds = [] } of lesson.steps) {
-      const filled = [...words[say]!.matchAll(/\{(.+?)\}/g)].map(([, name]) => name);
-      expect(readingsIn(holds)).toEqual(expect.arrayContaining(filled));
-    }
-  });
+  test.each(LINK_LANGUAGES)(
+    'is valid as a user-written lesson, with no unused or overlong text, in %s',
+    async (language) => {
+      const all: Record<string, Record<string, string>> = (await loadLearn(language)).lessons;
+      const words = all[lesson.id]!;
+      const written = { ...lesson, words: { [language]: words } };
+      expect(parseLesson(JSON.parse(JSON.stringify(written)))).toEqual({
+        ok: true,
+        value: written,
+      });
+      const used = lesson.steps.flatMap((step) => [
+        ...wordsOf(step),
+        ...(step.exercise?.space?.flatMap(({ values }) => values) ?? []),
+      ]);
+      expect(Object.keys(words).filter((key) => !used.includes(key))).toEqual(['title', 'aim']);
+      expect(Object.values(words).filter((text) => text.split(/\s+/).length > 25)).toEqual([]);
+      for (const { say = '', holds = [] } of lesson.steps) {
+        const filled = [...words[say]!.matchAll(/\{(.+?)\}/g)].map(([, name]) => name);
+        expect(readingsIn(holds)).toEqual(expect.arrayContaining(filled));
+      }
+    },
+  );
 });
 
 describe('exercises', () => {
-  test('each has a recorded solution, unless it is set to have none', () => {
+  test('each has a recorded solution, unless it is deliberately unsolvable', () => {
     const all = LESSONS.flatMap(({ id, steps }) =>
       steps.flatMap((one) => (one.exercise ? `${id} ${one.say}` : [])),
     );
-    expect(all.filter((name) => !HOPELESS.includes(name))).toEqual(Object.keys(solutions));
+    expect(all.filter((name) => !UNSOLVABLE.includes(name))).toEqual(Object.keys(solutions));
   });
 
-  test.each(Object.entries(solutions))('%s is solved by its link', (name, fragment) => {
+  test.each(Object.entries(solutions))('%s is solved by its recorded link', (name, fragment) => {
     const link = decodeLink(fragment);
     if (!link.ok) throw new Error(link.problem.kind);
     const { run, playhead, lesson: place } = link.value;
@@ -105,7 +111,7 @@ describe('exercises', () => {
     const { say, exercise } = lesson.steps[place!.step]!;
     const scene = scenesOf(lesson)[place!.step]!;
     expect(`${lesson.id} ${say}`).toBe(name);
-    const readings = new Reader().read(
+    const readings = new LessonEvaluator().read(
       readingsIn(exercise!.goal),
       { ...scene, run, until: playhead },
       null,
@@ -117,7 +123,7 @@ describe('exercises', () => {
     expect(conductIn(exercise!, scene.run, run).foul).toBeNull();
   });
 
-  test('of 25 settings of W and R four answer the south, and all four contradict themselves', () => {
+  test('of 25 combinations of W and R, four keep the south available, and all four cause violations', () => {
     const quorum = builtInLesson('quorum')!;
     const step = quorum.steps.findIndex(({ say }) => say === 'andRight');
     const cells = [...trySpace(quorum.steps[step]!.exercise!, scenesOf(quorum)[step]!)];
@@ -128,11 +134,11 @@ describe('exercises', () => {
   });
 });
 
-describe('beat the theorem', () => {
+describe('the "beat the theorem" lesson', () => {
   const beat = builtInLesson('beat')!;
 
-  test('the checker names what each pair of answers loses, where she paid and where she did not', () => {
-    const { judged } = [...walk(beat)].find(({ desk }) => desk)!.desk!;
+  test('names the guarantee that each pair of replies breaks, in the runs with and without Asha’s payment', () => {
+    const { judged } = [...walkLesson(beat)].find(({ desk }) => desk)!.desk!;
     const lost = judged.map(({ answers, worlds }) => [
       answers.confirms,
       answers.tells,
@@ -148,23 +154,26 @@ describe('beat the theorem', () => {
     ]);
   });
 
-  test('without the cut there are answers that nobody can fault', () => {
+  test('has a correct strategy once the cut is removed', () => {
     const steps = beat.steps.map((step) => ({
       ...step,
       acts: step.acts?.filter(({ kind }) => kind !== 'cut') ?? [],
     }));
     const asked = beat.steps.findIndex(({ bet }) => bet);
-    const { right } = [...walk({ ...beat, steps })][asked]!;
+    const { right } = [...walkLesson({ ...beat, steps })][asked]!;
     expect(right.map((i) => beat.steps[asked]!.bet!.options[i]!.say)).toEqual(['ifItWaits']);
   });
 });
 
-test.each(TALKS)('the talk of %i minutes adds up, and leads through steps that exist', (talk) => {
+test.each(TALKS)('the %i-minute talk’s timings add up, and all its steps exist', (talk) => {
   expect(SHEET.reduce((sum, row) => sum + minutesOf(row, talk), 0)).toBe(talk);
   expect(stopsOf(talk).filter(({ lesson, step }) => !lesson.steps[step])).toEqual([]);
 });
 
-test.each(LANGUAGES)('an interview answer can be spoken in 30 seconds, in %s', async (language) => {
-  const answers = Object.values((await loadLearn(language)).interview.questions);
-  expect(answers.filter(([, answer]) => answer!.split(/\s+/).length > 75)).toEqual([]);
-});
+test.each(LINK_LANGUAGES)(
+  'every interview answer has at most 75 words (30 seconds of speech), in %s',
+  async (language) => {
+    const answers = Object.values((await loadLearn(language)).interview.questions);
+    expect(answers.filter(([, answer]) => answer!.split(/\s+/).length > 75)).toEqual([]);
+  },
+);

@@ -1,29 +1,29 @@
 /**
- * Files of strangers: damaged in their bytes or in one field, or sound JSON that asks for something
- * absurd. Each is refused with a sentence that names the field, and what runs goes on running.
+ * Tests untrusted scenario files: corrupted bytes, corrupted fields, and valid JSON with absurd values. Each
+ * rejection must name the field and leave the current run untouched.
  */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { BUILT_IN, LIMITS, resolveScenario } from '../../src/engine/index.ts';
 import { parseScenario, scenarioProblems } from '../../src/engine/scenario/schema.ts';
-import { openText } from '../../src/store/files/documents.ts';
-import { refusalText } from '../../src/ui/told/problem-text.ts';
-import { en as says } from '../../src/words/editor/en.ts';
-import { en } from '../../src/words/en.ts';
-import { en as problems } from '../../src/words/problems/en.ts';
-import { openTheatre } from '../worker/theatre.ts';
+import { openText } from '../../src/store/persistence/documents.ts';
+import { refusalText } from '../../src/ui/text/problem-text.ts';
+import { en as says } from '../../src/i18n/editor/en.ts';
+import { en } from '../../src/i18n/en.ts';
+import { en as problems } from '../../src/i18n/problems/en.ts';
+import { openAppHarness } from '../worker/app-harness.ts';
 import { RICH } from './rich.ts';
 
 const FILES = process.env['PROVE'] ? 2_000 : 150;
-/** Longest sentence about a file: what a stranger wrote is told in part. */
+/** Maximum length of an error message. Text quoted from the file must be truncated to fit. */
 const SENTENCE_MAX = 600;
 const SHAPE = new Set(['wrong-type', 'out-of-range', 'missing', 'unknown-field']);
 
 type Data = Record<string, unknown>;
-/** The evening only adds a crowd to the small stage with banks. */
-const SOUND = [...BUILT_IN.filter(({ name }) => name !== 'upi-evening'), RICH];
+/** `upi-evening` is skipped: it is just `upi` plus a crowd. */
+const VALID_SCENARIOS = [...BUILT_IN.filter(({ name }) => name !== 'upi-evening'), RICH];
 
-/** Paths of all fields of a scenario, in their order. */
+/** Returns the paths of all fields in `value`, in document order. */
 function pathsOf(value: unknown, path: readonly string[] = []): string[][] {
   if (typeof value !== 'object' || value === null) return [];
   return Object.entries(value).flatMap(([name, part]) => {
@@ -37,7 +37,7 @@ function parentOf(root: unknown, path: readonly string[]): Data {
 }
 
 const nested = (depth: number): string => '['.repeat(depth) + ']'.repeat(depth);
-/** What no field takes, as JSON: numbers beyond numbers, huge texts, deep nests, prototypes. */
+/** Hostile JSON values: out-of-range numbers, huge strings, deep nesting and prototype keys. */
 const NASTY = [
   'null',
   '-1',
@@ -54,14 +54,14 @@ const NASTY = [
   `[${Array.from({ length: 10_000 }, (_, i) => `{"id":"r${i}","site":"bkc"}`).join(',')}]`,
 ];
 
-/** A text, and where it was damaged if that was one field. */
+/** A corrupted file. `at` is the path of the corrupted field, or null for byte-level corruption. */
 interface Damaged {
   readonly text: string;
   readonly at: string | null;
 }
 
 const share = fc.double({ min: 0, max: 1, noNaN: true, maxExcluded: true });
-const sound = fc.constantFrom(...SOUND);
+const validScenario = fc.constantFrom(...VALID_SCENARIOS);
 const chosenPath = (scenario: unknown, where: number): string[] => {
   const paths = pathsOf(scenario);
   return paths[Math.floor(where * paths.length)]!;
@@ -69,15 +69,15 @@ const chosenPath = (scenario: unknown, where: number): string[] => {
 
 const inBytes: fc.Arbitrary<Damaged> = fc
   .tuple(
-    sound,
+    validScenario,
     fc.array(
       fc.tuple(fc.constantFrom('flip', 'cut off', 'drop', 'repeat'), share, fc.nat({ max: 7 })),
       { minLength: 1, maxLength: 3 },
     ),
   )
-  .map(([scenario, wounds]) => {
+  .map(([scenario, corruptions]) => {
     let bytes = Buffer.from(JSON.stringify(scenario));
-    for (const [how, where, bit] of wounds) {
+    for (const [how, where, bit] of corruptions) {
       const at = Math.floor(where * bytes.length);
       if (how === 'flip' && at < bytes.length) bytes[at]! ^= 1 << bit;
       if (how === 'cut off') bytes = bytes.subarray(0, at);
@@ -87,10 +87,10 @@ const inBytes: fc.Arbitrary<Damaged> = fc
     return { text: bytes.toString('utf8'), at: null };
   });
 
-/** One field gone, or something else in its place; a field nobody knows; an item twice. */
+/** Drops or replaces one field, adds an unknown field, or duplicates a list item. */
 const inOneField: fc.Arbitrary<Damaged> = fc
   .tuple(
-    sound,
+    validScenario,
     share,
     fc.oneof(
       fc.constantFrom('drop', 'unknown', 'twice'),
@@ -98,7 +98,7 @@ const inOneField: fc.Arbitrary<Damaged> = fc
     ),
   )
   .map(([scenario, where, how]) => {
-    // Each field by itself: built-in scenarios share some objects.
+    // Copy through JSON, because built-in scenarios share some objects between fields.
     const draft = JSON.parse(JSON.stringify(scenario)) as Data;
     const path = chosenPath(draft, where);
     const parent = parentOf(draft, path);
@@ -122,35 +122,35 @@ const inOneField: fc.Arbitrary<Damaged> = fc
     return { text: JSON.stringify(draft).replace(`"${mark}"`, () => how.json), at };
   });
 
-/** Whether one of two dotted paths lies on the way to the other. */
+/** True if one dotted path equals the other or is a prefix of it. */
 const related = (a: string, b: string): boolean =>
   `${a}.`.startsWith(`${b}.`) || `${b}.`.startsWith(`${a}.`);
 
-test(`${FILES.toLocaleString('en')} damaged files: the field is named, the page goes on`, () => {
-  const theatre = openTheatre();
-  theatre.app.actions.skipOpening();
-  theatre.until(({ slice }) => slice.time > 0);
-  theatre.app.actions.play(false);
-  theatre.frame();
-  const before = theatre.state();
+test(`of ${FILES.toLocaleString('en')} corrupted files, each rejected one names its field and leaves the current run unchanged`, () => {
+  const harness = openAppHarness();
+  harness.app.actions.skipOpening();
+  harness.until(({ slice }) => slice.time > 0);
+  harness.app.actions.play(false);
+  harness.frame();
+  const before = harness.state();
   let refusals = 0;
   fc.assert(
     fc.property(fc.oneof(inBytes, inOneField), ({ text, at }) => {
       const opened = openText(text);
       if (opened.ok) {
-        // Not every wound kills: then it is a sound file, and is one to the resolver as well.
+        // Some corruptions leave the file valid; it must then also resolve.
         expect(resolveScenario(opened.link.run).ok).toBe(true);
         return;
       }
       refusals += 1;
       const { kind, field, why, line } = opened.notice.parameters;
-      // Only a whole that is too long, or none, stands in no line.
+      // Every problem has a line number, except `too-large`.
       if (kind !== 'too-large') expect(line).toBeGreaterThan(0);
       if (at !== null && SHAPE.has(String(kind))) {
         expect(related(String(field), at), `${kind} ${field}, damaged at ${at}`).toBe(true);
       }
-      theatre.app.actions.openFile(text);
-      const { notice, run, scenario, trouble, slice } = theatre.state();
+      harness.app.actions.openFile(text);
+      const { notice, run, scenario, trouble, slice } = harness.state();
       expect(notice).toEqual(opened.notice);
       const sentence = refusalText({ words: en, says, problems }, opened.notice);
       if (kind === 'not-json') expect(Object.keys(problems.flaws)).toContain(why);
@@ -167,14 +167,14 @@ test(`${FILES.toLocaleString('en')} damaged files: the field is named, the page 
     { numRuns: FILES },
   );
   expect(refusals).toBeGreaterThan(FILES * 0.6);
-  // It still runs: nothing of a refused file is left anywhere.
-  theatre.app.actions.play(true);
-  theatre.until(({ playhead }) => playhead > before.playhead);
-  theatre.app.stop();
+  // Playback still works after all the rejected files.
+  harness.app.actions.play(true);
+  harness.until(({ playhead }) => playhead > before.playhead);
+  harness.app.stop();
 });
 
-describe('what is wrong with a draft, all at once', () => {
-  test('is nothing exactly when the file would open, and its first problem is the file’s', () => {
+describe('the list of all problems in a draft scenario', () => {
+  test('is empty exactly when the scenario parses, and otherwise includes the parser’s problem', () => {
     fc.assert(
       fc.property(inOneField, ({ text }) => {
         const data: unknown = JSON.parse(text);
@@ -187,7 +187,7 @@ describe('what is wrong with a draft, all at once', () => {
     );
   });
 
-  test('names every field that does not fit, and of what it refers to the first of each kind', () => {
+  test('includes every invalid field, and the first dangling reference of each kind', () => {
     const fibre = { ...RICH.fibres[0]!, loss: 2, latency: { kind: 'constant', micros: 0 } };
     const shape = { ...RICH, duration: -1, fibres: [fibre, ...RICH.fibres.slice(1)] };
     expect(scenarioProblems(shape).map(({ path }) => path)).toEqual([
@@ -204,7 +204,6 @@ describe('what is wrong with a draft, all at once', () => {
   });
 });
 
-/** Each with the kind and the field it is refused for. */
 const many = <T>(length: number, make: (i: number) => T): T[] =>
   Array.from({ length }, (_, i) => make(i));
 const main = RICH.services['main']!;
@@ -306,15 +305,15 @@ const ABSURD: readonly (readonly [what: string, file: object, kind: string, fiel
   ],
 ];
 
-describe('absurd files are refused with the field’s path', () => {
-  test.each(ABSURD)('%s', (_, file, kind, field) => {
+describe('files with absurd values', () => {
+  test.each(ABSURD)('are rejected with the field’s path: %s', (_, file, kind, field) => {
     expect(openText(JSON.stringify(file))).toMatchObject({
       ok: false,
       notice: { key: 'file', parameters: { kind, field } },
     });
   });
 
-  test('a mixture of mixtures of mixtures is not followed to its end', () => {
+  test('a deeply nested latency mixture is rejected as too large', () => {
     const deep = (depth: number): string =>
       depth === 0
         ? '{"kind":"constant","micros":1}'
@@ -326,7 +325,7 @@ describe('absurd files are refused with the field’s path', () => {
     expect(text.length).toBeLessThan(LIMITS.text);
   });
 
-  test('a key of the prototype is a field like any other: one we do not know', () => {
+  test('a __proto__ key is rejected and does not pollute Object.prototype', () => {
     const text = JSON.stringify(RICH).replace('{', '{"__proto__":{"polluted":true},');
     const opened = openText(text);
     expect(opened.ok).toBe(false);

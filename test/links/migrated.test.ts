@@ -1,4 +1,4 @@
-/** Runs of released engines whose shares did not merge still open, and say what became different. */
+/** Checks that runs from released engines with non-merging `shares` keys are migrated, with a notice. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -6,17 +6,17 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import { sourceRun } from '../../src/cli/source.ts';
 import { ENGINE_REVISION, resolveScenario } from '../../src/engine/index.ts';
 import type { Run } from '../../src/engine/index.ts';
-import { readRunFile } from '../../src/files/run-file.ts';
+import { readRunFile } from '../../src/scenario-io/run-file.ts';
 import { compress, toBase64Url } from '../../src/share/bytes.ts';
 import { DICTIONARY_1 } from '../../src/share/dictionary.ts';
 import { decodeLink } from '../../src/share/link.ts';
-import { openKept } from '../../src/store/files/documents.ts';
-import { CLI_WORDS } from '../../src/words/cli/index.ts';
-import { revisionText } from '../../src/words/revisions.ts';
-import { en } from '../../src/words/revisions/en.ts';
+import { openSavedRun } from '../../src/store/persistence/documents.ts';
+import { CLI_WORDS } from '../../src/i18n/cli/index.ts';
+import { revisionText } from '../../src/i18n/revisions.ts';
+import { en } from '../../src/i18n/revisions/en.ts';
 import { runOf } from '../engine/runs.ts';
 import { triangle } from '../engine/small.ts';
-import { openTheatre } from '../worker/theatre.ts';
+import { openAppHarness } from '../worker/app-harness.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
@@ -54,29 +54,29 @@ test.each<[string, Partial<Run>, object]>([
     { scenario: { ...SHARES, strategies: { other: [set('kind', 'wallet')] } }, settings: CHOSEN },
     { kind: 'wallet', join: 'last-writer' },
   ],
-])('shares %s open in an old run, and are refused in a new one', (_, written, stock) => {
+])('non-merging shares %s are migrated in an old run, and rejected in a current one', (_, written, stock) => {
   const run = old(written);
   const [link, file] = [decodeLink(asLink(run)), readRunFile(JSON.stringify(run))];
-  const stored = openKept(JSON.stringify(run), 0);
+  const stored = openSavedRun(JSON.stringify(run), 0);
   for (const opened of [link.ok && link.value, file.ok && file.file, stored]) {
     expect(opened && [opened.migrated, stockOf(opened.run)]).toEqual([true, stock]);
   }
   const fresh = { ...run, engineRevision: ENGINE_REVISION };
-  expect([decodeLink(asLink(fresh)).ok, openKept(JSON.stringify(fresh), 0)]).toEqual([false, null]);
+  expect([decodeLink(asLink(fresh)).ok, openSavedRun(JSON.stringify(fresh), 0)]).toEqual([false, null]);
 });
 
-test('a scenario file has no revision, and is refused', () => {
+test('a scenario file with non-merging shares is rejected, since it has no revision to migrate from', () => {
   expect(readRunFile(JSON.stringify(SHARES))).toMatchObject({ problem: { path: `${STOCK}.join` } });
 });
 
-test('an old run that needs no migration is left as it is', () => {
+test('an old run that needs no migration is unchanged', () => {
   const run = old({ scenario: COUNTER });
   const link = decodeLink(asLink(run));
   expect(link.ok && [link.value.migrated, link.value.run.settings]).toEqual([undefined, []]);
   expect(link.ok && link.value.run.scenario).toEqual(COUNTER);
 });
 
-test('a compared run of a link is migrated too', () => {
+test('the compared runs in an old link are migrated too', () => {
   const compared = [[0, 0, 0, [[`${STOCK}.kind`, 'shares']]]];
   const link = decodeLink(linkOf([COUNTER, 0, 0, 1, 0, 0, 4, 0, 0, 0, compared]));
   const { migrated, compare = [] } = link.ok ? link.value : {};
@@ -86,16 +86,16 @@ test('a compared run of a link is migrated too', () => {
 test.each([
   ['link', 'openLink', RELEASED],
   ['run file', 'openFile', JSON.stringify(old({ scenario: SHARES }))],
-] as const)('the page says what became of an old %s', (_, open, text) => {
-  const theatre = openTheatre({});
-  theatre.app.actions.skipOpening();
-  theatre.frame();
-  theatre.app.actions[open](text);
-  theatre.until(({ notice }) => notice?.key === 'otherRevision');
-  expect(revisionText(en, theatre.state().notice!.parameters)).toContain(en.migrated);
+] as const)('the page shows a migration notice for an old %s', (_, open, text) => {
+  const harness = openAppHarness({});
+  harness.app.actions.skipOpening();
+  harness.frame();
+  harness.app.actions[open](text);
+  harness.until(({ notice }) => notice?.key === 'otherRevision');
+  expect(revisionText(en, harness.state().notice!.parameters)).toContain(en.migrated);
 });
 
-test('simulate warns of it, for a link and for a file', () => {
+test('simulate warns that an old link or file was migrated', () => {
   const folder = mkdtempSync(join(tmpdir(), 'cap-migrated-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const file = join(folder, 'run.json');

@@ -1,4 +1,4 @@
-/** A scenario in which every field of the schema stands somewhere. */
+/** A scenario that uses every field of the schema. */
 import type { Intervention, Scenario } from '../../src/engine/index.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 

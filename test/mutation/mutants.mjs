@@ -1,7 +1,6 @@
 /**
- * The small mistakes that could be made in a source file: one operator, condition, early return or
- * constant taken for another. A mutant's name says file, function and change, never a line: what was
- * judged once stays judged while the file moves on.
+ * Generates mutants of a source file, each changing one operator, condition, early return or constant. Names
+ * contain the file, function and change but no line number, so entries in survivors.json outlast edits.
  */
 import { parseAst } from 'vite';
 
@@ -28,7 +27,7 @@ const LEAVES = new Set(['ReturnStatement', 'ContinueStatement', 'BreakStatement'
 const NAME_LENGTH = 90;
 const NEVER = -1;
 
-/** An expression of the source, and what the mutant has in its place. */
+/** Returns a mutant that replaces the node's source text with `changed`. */
 function mutant(code, { start, end }, changed, change) {
   return { start, end, changed, change: `${shortened(code.slice(start, end))} ${change}` };
 }
@@ -52,7 +51,7 @@ const joinsText = ({ operator, left, right }) =>
   operator === '+' &&
   [left, right].some((side) => side.type === 'TemplateLiteral' || typeof side.value === 'string');
 
-/** What may be wrong about an expression by itself. */
+/** Returns the mutants of one expression: a swapped operator, a dropped `!` or a changed literal. */
 function ofExpression(code, node) {
   switch (node.type) {
     case 'BinaryExpression':
@@ -71,7 +70,7 @@ function ofExpression(code, node) {
   return [];
 }
 
-/** What may be wrong about a condition: one that has no operator to change, and an early return. */
+/** Returns the mutants of a condition: negated if it has no operator to swap, and false if it guards an early exit. */
 function ofCondition(code, node) {
   const { test, type, consequent, alternate } = node;
   if (!test || type === 'SwitchCase') return [];
@@ -86,7 +85,7 @@ function ofCondition(code, node) {
   return found;
 }
 
-/** The parts of a node that are evaluated: no types, no names of fields. */
+/** Returns the child nodes that are evaluated at run time, skipping types and property names. */
 function partsOf(node) {
   return Object.entries(node)
     .filter(([name]) => name !== 'typeAnnotation' && (name !== 'key' || node.computed))
@@ -100,10 +99,13 @@ const nameOf = (node) =>
     ? ((node.id ?? node.key)?.name ?? null)
     : null;
 
-/** What else stands in a module is evaluated once, and most of it numbers that somebody chose. */
+/** Only code in functions and class fields is mutated. Top-level code runs once and is mostly tuning constants. */
 const runsLater = (node) => /Function|PropertyDefinition/.test(node.type);
 
-/** All mutants of a source file; `file` begins their names. Those with an `id` can be turned on. */
+/**
+ * Returns all mutants of a source file, with names prefixed by `file`. The caller enables a mutant by assigning
+ * its `id`.
+ */
 export function mutantsOf(file, code) {
   const found = [];
   const times = new Map();
@@ -123,13 +125,13 @@ export function mutantsOf(file, code) {
   return found;
 }
 
-/** The source with all of its mutants in it; `mutant(id)` says at run time which one is on. */
+/** Returns the source with every mutant inlined behind a run-time switch, `mutant(id)`. */
 export function withSwitches(code, mutants) {
   const between = (start, end, inside) => {
     let text = '';
     let at = start;
     for (const one of inside) {
-      if (one.start < at) continue; // It is part of the one before.
+      if (one.start < at) continue; // Nested in the previous mutant.
       const parts = inside.filter(
         (other) => other !== one && other.start >= one.start && other.end <= one.end,
       );

@@ -1,14 +1,14 @@
 /**
- * `npm run mutation`: makes small mistakes in protocols and checkers, one at a time, and names those
- * that no test finds. One that survives and has no judgement in survivors.json is a failure.
+ * `npm run mutation`: mutates protocols and checkers one change at a time, and lists the mutants that no test
+ * kills. Fails if a survivor is not listed in survivors.json.
  *
- *   --share 0.1     so many of all mutants, drawn by their names: the same ones tomorrow
- *   --seed 2        others
- *   --only TEXT     only mutants with that in their names
- *   --among FILE    only mutants that an earlier run's output, kept in that file, names as survivors
- *   --patience 5    also asks tests that take up to that many seconds of computing (1)
- *   --slow          asks only those of them that an earlier run with a twentieth of it did not
- *   PATH ...        only test files with that in their paths
+ * --share 0.1: test this fraction of the mutants, chosen by a stable hash of their names
+ * --seed 2: choose a different sample
+ * --only TEXT: only mutants whose names contain TEXT
+ * --among FILE: only the survivors listed in FILE, the saved output of an earlier run
+ * --patience 5: also run tests that take up to this many CPU seconds (default 1)
+ * --slow: skip the tests that take less than a twentieth of that
+ * PATH ...: only test files whose paths contain PATH
  */
 import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
@@ -21,9 +21,9 @@ import { mutantsOf, withSwitches } from './mutants.mjs';
 const FOLDERS = ['protocol', 'checker'];
 const TESTS = [
   'test/{engine,paper,pinned,trace}/**/*.test.ts',
-  'test/property/{checker,contradictions,crowd,domain,dynamo,ladder,lineage,search,shortcuts,weak}*.test.ts',
+  'test/property/{checker,crowd,domain,dynamo,message-fast,model-report,optimized,search,violation,weak}*.test.ts',
 ];
-/** They draw thousands of runs for one number. */
+/** Excluded as too slow: these tests simulate thousands of runs for one statistic. */
 const STATISTICS = ['test/paper/{published,raft-timing,wars}.test.ts'];
 
 const root = dirname(dirname(dirname(fileURLToPath(import.meta.url))));
@@ -51,7 +51,7 @@ function isDrawn({ name }) {
   return draw < Number(values.share) * 2 ** 32 && name.includes(values.only);
 }
 
-/** The drawn mutants, numbered, the names of all, and the sources that have them, by path. */
+/** Returns the sampled mutants (numbered), the names of all mutants, and the instrumented sources by path. */
 function drawn() {
   const mutants = [];
   const names = new Set();
@@ -73,7 +73,7 @@ function drawn() {
   return { mutants, names, sources };
 }
 
-/** Runs the tests with all mutants, the quick tests first; returns what was found. */
+/** Runs the tests against the mutants, fast tests first. Returns the ids of the killed mutants. */
 async function hunt(sources) {
   const found = join(scratch, 'found');
   const times = join(scratch, 'times');

@@ -1,6 +1,6 @@
 /**
- * How a test runs under `npm run mutation`: once by itself, to see how long it takes and which
- * mutants it reaches, then with one of these after the other on. Those it fails with are found.
+ * Test runner for `npm run mutation`. Runs each test once to measure its time and the mutants it reaches, then
+ * once with each of those enabled. A failure kills the mutant.
  */
 import { setMaxListeners } from 'node:events';
 import { appendFileSync, readFileSync } from 'node:fs';
@@ -8,22 +8,22 @@ import { configureGlobal } from 'fast-check';
 import { TestRunner } from 'vitest';
 
 const { FOUND, TIMES, QUICKER, SLOWER } = process.env;
-/** No mistake makes a test so much longer: it has no end. */
+/** A test that does this many times its normal work is assumed to be in an infinite loop. */
 const LONGER = 20;
 
-// The first counterexample will do, and the next run shall find the same.
+// Stop at the first counterexample, and fix the seed so that results are reproducible.
 configureGlobal({ endOnFailure: true, seed: 1 });
 
-// A test's own signal is listened to anew each time the test runs.
+// Each rerun of a test adds another listener to its abort signal.
 setMaxListeners(0);
 
-/** The mutant that is on. */
+/** Id of the enabled mutant, or NaN for none. */
 let on = NaN;
 let reached = new Set();
 let asked = 0;
 let askedMax = Infinity;
 
-/** Stands at every place that could have a mutant, and so in every loop. */
+/** Called at every mutation site, and so in every loop, which lets it also abort infinite loops. */
 globalThis.mutant = (id) => {
   if (++asked > askedMax) throw new Error('This has no end.');
   if (id < 0) return false;
@@ -58,7 +58,7 @@ export default class MutationRunner extends TestRunner {
     const found = [];
     for (on of mutants) if (!(await this.passes(test))) found.push(on);
     on = NaN;
-    // A mutant may leave something behind in a module that the next ones stumble over.
+    // Rerun without a mutant: one may have corrupted module state and caused false kills.
     this.isSpoilt = !(await this.passes(test));
     askedMax = Infinity;
     if (this.isSpoilt) return;

@@ -1,14 +1,14 @@
 /**
- * Consistency levels, as Apache Cassandra's documentation defines them ("Tunable consistency"),
- * against a dumb oracle that counts heads, for any number of datacentres.
+ * Checks the consistency levels against a naive counting oracle, for any number of datacentres. The definitions
+ * are from Apache Cassandra's documentation ("Tunable consistency").
  */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { dynamoConfig } from '../../src/engine/protocol/dynamo/config.ts';
 import { justEnough, requirement, shortage } from '../../src/engine/protocol/dynamo/levels.ts';
-import type { Level } from '../../src/engine/protocol/dynamo/levels.ts';
-import { placed as placedOf } from '../../src/engine/protocol/dynamo/placement.ts';
-import { walkUnder } from '../../src/engine/protocol/dynamo/powers.ts';
+import type { ConsistencyLevel } from '../../src/engine/protocol/dynamo/levels.ts';
+import { placeReplicas as placedOf } from '../../src/engine/protocol/dynamo/placement.ts';
+import { walkUnder } from '../../src/engine/protocol/dynamo/quorum-math.ts';
 import {
   SECOND,
   cluster,
@@ -29,10 +29,14 @@ const LEVELS = [
   'LOCAL_ONE',
   'LOCAL_QUORUM',
   'EACH_QUORUM',
-] as const satisfies Level[];
+] as const satisfies ConsistencyLevel[];
 
-/** The sentence of the documentation, counted out: are these replicas enough? */
-function isEnough(level: Level, regions: readonly string[], answered: readonly number[]): boolean {
+/** The oracle: true if the replicas that answered satisfy the level's documented definition. */
+function isEnough(
+  level: ConsistencyLevel,
+  regions: readonly string[],
+  answered: readonly number[],
+): boolean {
   const perRegion = new Map<string, { of: number; have: number }>();
   for (const [replica, region] of regions.entries()) {
     const count = perRegion.get(region) ?? { of: 0, have: 0 };
@@ -72,7 +76,7 @@ const placed = fc
   );
 const anyLevel = fc.oneof(fc.constantFrom(...LEVELS), fc.integer({ min: 1, max: 9 }));
 
-test('every level counts what its sentence says, for any number of datacentres', () => {
+test('every level is satisfied exactly when Cassandra’s definition says so, for any number of datacentres', () => {
   fc.assert(
     fc.property(placed, anyLevel, ([regions, answered], level) => {
       const owners = regions.map((_, replica) => replica);
@@ -85,7 +89,7 @@ test('every level counts what its sentence says, for any number of datacentres',
   );
 });
 
-test('a read asks enough replicas and not one more', () => {
+test('a read asks a minimal set of replicas that satisfies its level', () => {
   fc.assert(
     fc.property(placed, anyLevel, ([regions, live], level) => {
       const owners = regions.map((_, replica) => replica);
@@ -106,7 +110,7 @@ test('a read asks enough replicas and not one more', () => {
 test('QUORUM is floor(RF/2)+1 over all datacentres, LOCAL_QUORUM over the local one', () => {
   const regionOf = (replica: number): string => (replica < 3 ? 'mumbai' : 'delhi');
   const owners = [0, 1, 2, 3, 4, 5];
-  const need = (level: Level): number =>
+  const need = (level: ConsistencyLevel): number =>
     requirement(level, owners, regionOf, 'mumbai').reduce((sum, share) => sum + share.need, 0);
   expect(LEVELS.map((level) => [level, need(level)])).toEqual([
     ['ONE', 1],
@@ -132,7 +136,7 @@ test.each([
   ['EACH_QUORUM', 'failed'],
   ['ALL', 'failed'],
 ] as const)(
-  'three copies in each of two cities, the other city cut off: %s is %s',
+  'with three replicas in each of two cities and the other city partitioned, %s is %s',
   (level, outcome) => {
     const regions = ['mumbai', 'mumbai', 'mumbai', 'delhi', 'delhi', 'delhi'];
     const nodes = cluster(6, { read: level, write: level, regions });
@@ -143,7 +147,7 @@ test.each([
   },
 );
 
-test('QUORUM over 3 + 3 copies reaches 3 of 6 and needs 4', () => {
+test('QUORUM over 3 + 3 partitioned replicas reports reaching 3 of 6 and needing 4', () => {
   const nodes = cluster(6, { regions: ['a', 'a', 'a', 'b', 'b', 'b'] });
   run(nodes, SECOND, OTHER_CITY_CUT_OFF);
   const id = invoke(nodes, 0, write(500));
@@ -165,7 +169,7 @@ test("the local datacentre is the coordinator's: LOCAL_QUORUM works on both side
 const ALTERNATING = ['a', 'b', 'a', 'b', 'a', 'b'];
 const inCityOf = (replica: number): number[] => (replica % 2 === 0 ? [0, 2, 4] : [1, 3, 5]);
 
-test('a read asks the copies of its own city first', () => {
+test('a read asks the replicas in its own city first', () => {
   const nodes = cluster(6, { read: 'THREE', regions: ALTERNATING });
   for (const replica of [0, 1, 2, 3, 4, 5]) {
     invoke(nodes, replica, read());
@@ -174,7 +178,7 @@ test('a read asks the copies of its own city first', () => {
   }
 });
 
-test('who stands in for an absent copy is of its city, where there is somebody', () => {
+test('a sloppy quorum picks a fallback in the unavailable replica’s own city', () => {
   const settings = { regions: ALTERNATING, perRegion: 1, quorum: 'sloppy' } as const;
   const config = dynamoConfig([0, 1, 2, 3, 4, 5], settings);
   for (const key of ['wallet', 'bonus', 'rent']) {

@@ -1,7 +1,7 @@
-/** Defects switched on one by one: a check that passes on Dynamo and fails on the bug. */
+/** For each injectable Dynamo bug, a check that passes without the bug and fails with it. */
 import { expect, test } from 'vitest';
-import { KINDS } from '../../src/engine/data/index.ts';
-import type { Kind } from '../../src/engine/data/record.ts';
+import { KINDS } from '../../src/engine/datatypes/index.ts';
+import type { Kind } from '../../src/engine/datatypes/record.ts';
 import type { Change } from '../../src/engine/model.ts';
 import { dynamo } from '../../src/engine/protocol/dynamo/dynamo.ts';
 import { DYNAMO_BUGS } from '../../src/engine/protocol/dynamo/types.ts';
@@ -30,8 +30,8 @@ import type { Cluster } from '../trace/dynamo/cluster.ts';
 
 type Given = Partial<Omit<DynamoConfig, 'members'>>;
 
-/** True when the promise holds. */
-const PROMISES: Record<DynamoBug, (given: Given) => boolean> = {
+/** One check per bug. Each returns true if the property that the bug breaks still holds. */
+const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
   'hints-count-towards-quorum': (given) => minorityRefuses(given),
   'quorum-of-reachable': (given) => minorityRefuses(given),
 
@@ -41,7 +41,7 @@ const PROMISES: Record<DynamoBug, (given: Given) => boolean> = {
     const id = invoke(nodes, 0, write(500));
     sync(nodes, 0);
     deliverAll(nodes);
-    // The copies at n1 and n2 are not on disk; whoever acknowledged has to have them.
+    // n1 and n2 have not synced the write. If it was acknowledged, it must survive their crash.
     for (const replica of [1, 2]) {
       crash(nodes, replica);
       restart(nodes, replica);
@@ -55,7 +55,7 @@ const PROMISES: Record<DynamoBug, (given: Given) => boolean> = {
     const apart = groups([0], [1]);
     run(nodes, SECOND, apart);
     invoke(nodes, 0, write(500));
-    // The first handoff is lost on the way.
+    // The first handoff message is lost.
     timeout(nodes, 1, 'heartbeat');
     deliver(nodes, 1, 0);
     drop(nodes, 0, 1);
@@ -75,7 +75,7 @@ const PROMISES: Record<DynamoBug, (given: Given) => boolean> = {
 
   'read-repair-writes-new-stamp': (given) => {
     const nodes = cluster(3, { ...given, hintedHandoff: false, antiEntropyInterval: 0 });
-    // An old write reached n0 and n1 only. A read repairs n2 while a newer write is on its way.
+    // An old write reached only n0 and n1. A read repairs n2 while a newer write is in flight.
     invoke(nodes, 0, write(500));
     drop(nodes, 0, 2);
     deliverAll(nodes);
@@ -103,7 +103,7 @@ const PROMISES: Record<DynamoBug, (given: Given) => boolean> = {
     const nodes = cluster(3, given);
     invoke(nodes, 0, pay(100));
     nodes.now += MS;
-    // Written before the payment's question arrives: the payment is made from it.
+    // This write lands before the payment's read request arrives, so the payment builds on it.
     invoke(nodes, 1, write(400));
     deliverAll(nodes);
     return held(nodes).every((data) => data === 300);
@@ -180,14 +180,14 @@ const PROMISES: Record<DynamoBug, (given: Given) => boolean> = {
     const first = invoke(nodes, 0, read());
     deliver(nodes, 0, 1, 'read-request');
     deliver(nodes, 1, 0, 'read-reply');
-    // The repair is lost, and then the copy that had the write.
+    // The repair message is lost, and then the only replica with the write is partitioned.
     drop(nodes, 0, 1);
     const apart = groups([0], [1, 2]);
     run(nodes, SECOND, apart);
     const second = invoke(nodes, 1, read());
     run(nodes, SECOND, apart);
-    const told = [first, second].map((id) => nodes.replies.get(id)?.seen?.data);
-    return told.join() !== '500,600';
+    const values = [first, second].map((id) => nodes.replies.get(id)?.seen?.data);
+    return values.join() !== '500,600';
   },
 
   'debts-not-counted': (given) => {
@@ -195,7 +195,7 @@ const PROMISES: Record<DynamoBug, (given: Given) => boolean> = {
     const nodes = cluster(3, { ...given, ...alone });
     run(nodes, SECOND);
     invoke(nodes, 0, write(500));
-    // Lost on the way, and heartbeats go on.
+    // The write to n2 is lost, while heartbeats continue.
     drop(nodes, 0, 2);
     run(nodes, SECOND);
     const id = invoke(nodes, 2, read());
@@ -203,10 +203,10 @@ const PROMISES: Record<DynamoBug, (given: Given) => boolean> = {
     return seen?.data === 500 || age >= SECOND;
   },
 
-  // Both have something new for the other, beside what they share.
+  // Each replica has one new change for the other, besides one that they share.
   'adds-when-merging': (given) =>
     writtenTogether(given, KINDS.counter, () => ({ kind: 'add', amount: 1 })),
-  // Within one second.
+  // All three adds happen within the same second.
   'tags-by-clock': (given) =>
     writtenTogether(given, KINDS.set, (item) => ({ kind: 'act', name: 'add', fields: { item } })),
 
@@ -221,7 +221,7 @@ const PROMISES: Record<DynamoBug, (given: Given) => boolean> = {
 
 const ONE = { read: 'ONE', write: 'ONE', initial: { wallet: 0 } } as const;
 
-/** Two copies share one change and make one each; whether both have three then. */
+/** Two replicas share one change, then make one each. Returns true if both end up with three. */
 function writtenTogether(given: Given, kind: Kind, changing: (name: string) => Change): boolean {
   const nodes = cluster(2, { ...given, ...ONE, kindOf: () => kind });
   const change = (replica: number, name: string): void => {
@@ -235,7 +235,7 @@ function writtenTogether(given: Given, kind: Kind, changing: (name: string) => C
   return held(nodes).every((count) => count === 3);
 }
 
-/** Three copies, each changed by itself; what they show once they have heard of each other. */
+/** Applies one change at each of three isolated replicas, heals the network, and returns their values. */
 function writtenApart(given: Given, kind: Kind, changes: readonly Change[]): unknown[] {
   const nodes = cluster(3, { ...given, ...ONE, kindOf: () => kind });
   const alone = groups([0], [1], [2]);
@@ -251,10 +251,10 @@ function writtenApart(given: Given, kind: Kind, changes: readonly Change[]): unk
   });
 }
 
-/** No other way for a copy to come to what it missed. */
+/** Leaves read repair as the only way for a replica to catch up. */
 const READS_REPAIR = { hintedHandoff: false, antiEntropyInterval: 0 } as const;
 
-/** A write that two of three copies have. */
+/** Makes a write that reaches only n0 and n1. */
 function missedByOne(nodes: Cluster): void {
   invoke(nodes, 0, write(500));
   drop(nodes, 0, 2);
@@ -269,7 +269,7 @@ function minorityRefuses(given: Given): boolean {
   return nodes.replies.get(id)?.outcome === 'failed' && held(nodes).every((data) => data === 600);
 }
 
-test.each(DYNAMO_BUGS)('%s is caught', (bug) => {
-  expect(PROMISES[bug]({})).toBe(true);
-  expect(PROMISES[bug]({ bug })).toBe(false);
+test.each(DYNAMO_BUGS)('the check for %s passes without the bug and fails with it', (bug) => {
+  expect(CHECKS[bug]({})).toBe(true);
+  expect(CHECKS[bug]({ bug })).toBe(false);
 });

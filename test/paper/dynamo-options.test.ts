@@ -1,4 +1,4 @@
-/** What published set-ups ask for, removal, and requests that come twice: bare replicas. */
+/** Tests Dynamo's configuration options, deletes and duplicate requests, on replicas without the kernel. */
 import { expect, test } from 'vitest';
 import { dynamo } from '../../src/engine/protocol/dynamo/dynamo.ts';
 import { preferenceOrder } from '../../src/engine/protocol/dynamo/ring.ts';
@@ -24,13 +24,13 @@ import type { Cluster } from '../trace/dynamo/cluster.ts';
 
 const SILENT = { readRepair: 'off', hintedHandoff: false, antiEntropyInterval: 0 } as const;
 
-/** Whom each phase of each operation was sent to. */
+/** Returns, for each operation, the replicas that this phase was sent to, as sorted digits. */
 const askedIn = (nodes: Cluster, phase: 'read' | 'write'): string[] =>
   notesOf(nodes, 'coordinated')
     .filter((note) => note.phase === phase)
     .map(({ asked }) => asked.toSorted((a, b) => a - b).join(''));
 
-test('random quorums are drawn anew for each operation, each pair as often, by the salt of the run', () => {
+test('random quorums are uniform, independent for each phase, and determined by the salt', () => {
   const drawn = (salt: number): string[] => {
     const random = { readFanout: 'random-quorum', writeFanout: 'random-quorum', salt } as const;
     const nodes = cluster(3, { ...SILENT, ...random });
@@ -41,7 +41,7 @@ test('random quorums are drawn anew for each operation, each pair as often, by t
     const [reads, writes] = [askedIn(nodes, 'read'), askedIn(nodes, 'write')];
     for (const asked of [reads, writes]) {
       for (const pair of ['01', '02', '12']) {
-        // 80 expected, give or take five deviations of 7.3.
+        // Expect 80, within five standard deviations of 7.3.
         expect(Math.abs(asked.filter((each) => each === pair).length - 80)).toBeLessThan(37);
       }
     }
@@ -53,7 +53,7 @@ test('random quorums are drawn anew for each operation, each pair as often, by t
   expect(drawn(1)).not.toEqual(drawn(2));
 });
 
-test('a coordinator outside keeps nothing, and no copy counts it', () => {
+test('an outside coordinator stores nothing and does not count toward N', () => {
   const nodes = cluster(4, { ...SILENT, outside: [0], read: 'ALL', write: 'ALL' });
   const id = invoke(nodes, 0, pay(100));
   deliverAll(nodes);
@@ -63,7 +63,7 @@ test('a coordinator outside keeps nothing, and no copy counts it', () => {
   expect(dynamo.responsible(state(nodes, 0), 'wallet')).toBe(false);
 });
 
-test('where members coordinate, who keeps no copy passes requests on, and answers back', () => {
+test('with membersCoordinate, a non-owner forwards a request to an owner and relays the reply', () => {
   const nodes = cluster(5, { n: 3, membersCoordinate: true });
   const [first, , , ...others] = preferenceOrder(state(nodes, 0).ring, 'wallet');
   const paid = invoke(nodes, others[0]!, pay(100));
@@ -77,7 +77,7 @@ test('where members coordinate, who keeps no copy passes requests on, and answer
   expect(nodes.flights.slice(asked).map(({ message }) => message.kind)).toEqual(['read-request']);
   deliverAll(nodes);
   expect(nodes.replies.get(own)).toMatchObject({ outcome: 'ok', data: 400 });
-  // Nobody of the list is in reach: the refusal is its own.
+  // With no owner reachable, the non-owner rejects the request itself.
   const alone = groups(
     [others[0]!],
     [0, 1, 2, 3, 4].filter((replica) => replica !== others[0]),
@@ -88,7 +88,7 @@ test('where members coordinate, who keeps no copy passes requests on, and answer
   expect(state(nodes, first!).passedOnBy.size).toBe(0);
 });
 
-test('who coordinates for the client of another answers its own meanwhile', () => {
+test('a coordinator answers both a forwarded request and its own client’s concurrent one', () => {
   const nodes = cluster(5, { n: 3, membersCoordinate: true });
   const [first, , , outsider] = preferenceOrder(state(nodes, 0).ring, 'wallet');
   const own = invoke(nodes, first!, read());
@@ -98,7 +98,7 @@ test('who coordinates for the client of another answers its own meanwhile', () =
   for (const id of [passedOn, own]) expect(nodes.replies.get(id)?.outcome).toBe('ok');
 });
 
-test('a copy whose reply comes twice counts once', () => {
+test('a duplicated read reply counts once toward the quorum', () => {
   const nodes = cluster(5);
   const id = invoke(nodes, 0, read());
   deliver(nodes, 0, 1);
@@ -110,7 +110,7 @@ test('a copy whose reply comes twice counts once', () => {
   expect(nodes.replies.get(id)?.answeredBy).toEqual([0, 1, 2]);
 });
 
-test('Cassandra: speculative retry asks one more copy when an answer is late', () => {
+test('Cassandra: speculative retry asks one more replica when a reply is late', () => {
   const nodes = cluster(3, { ...SILENT, speculativeRetry: 50 * MS });
   const id = invoke(nodes, 0, read());
   const silent = nodes.flights[0]!.to;
@@ -127,9 +127,9 @@ test('Cassandra: speculative retry asks one more copy when an answer is late', (
   expect(notes).toHaveLength(1);
 });
 
-test('Cassandra: speculative retry at a share of recent reads; at first, after half the time-out', () => {
+test('Cassandra: speculative retry waits for a percentile of recent reads, or initially half the timeout', () => {
   const nodes = cluster(3, { ...SILENT, speculativeRetry: '80p' });
-  /** How long a read takes whose nearest other copy is silent. */
+  /** Returns the latency of a read whose first request to another replica is lost. */
   const rescued = (): number => {
     const [id, began] = [invoke(nodes, 0, read()), nodes.now];
     drop(nodes, 0, nodes.flights[0]!.to);
@@ -143,14 +143,17 @@ test('Cassandra: speculative retry at a share of recent reads; at first, after h
     nodes.now += took * MS;
     deliverAll(nodes);
   }
-  // Reckoned anew every 5 s.
+  // The percentile is recomputed only every 5 s.
   expect(rescued()).toBe(2500 * MS);
   run(nodes, 5 * SECOND);
-  // Of twelve reads two took half of the time-out, the tenth 100 ms.
+  // Of the twelve reads, two took half the timeout; the tenth fastest took 100 ms.
   expect(rescued()).toBe(100 * MS);
 });
 
-/** A write that only its coordinator has, and a read there: returns it, and the stale copies it has asked. */
+/**
+ * Makes a write that only n0 has, then starts a read at n0. Returns the read's id and the stale replicas that
+ * replied.
+ */
 function readsWhatOneHas(nodes: Cluster): { id: number; stale: readonly number[] } {
   invoke(nodes, 0, write(500));
   for (const other of [1, 2, 3, 4]) drop(nodes, 0, other);
@@ -163,7 +166,7 @@ function readsWhatOneHas(nodes: Cluster): { id: number; stale: readonly number[]
   return { id, stale };
 }
 
-test('a blocking repair that one copy does not confirm goes to the other copies, too', () => {
+test('an unacknowledged blocking read repair is retried on the other replicas', () => {
   const nodes = cluster(5, { ...SILENT, readRepair: 'blocking', speculativeRetry: 50 * MS });
   const { id, stale } = readsWhatOneHas(nodes);
   const [silent] = stale;
@@ -176,7 +179,7 @@ test('a blocking repair that one copy does not confirm goes to the other copies,
   expect(without).toEqual([silent]);
 });
 
-test('a copy that confirms its repair twice counts once', () => {
+test('a duplicated read repair acknowledgement counts once', () => {
   const nodes = cluster(5, { ...SILENT, readRepair: 'blocking' });
   const { id, stale } = readsWhatOneHas(nodes);
   const [first, second] = stale;
@@ -190,7 +193,7 @@ test('a copy that confirms its repair twice counts once', () => {
   expect(nodes.replies.get(id)?.seen?.data).toBe(500);
 });
 
-test('speculative retry asks a copy whose answer counts: one of the city that is short of them', () => {
+test('speculative retry asks a replica in the datacentre that is short of its quorum', () => {
   const regions = ['a', 'a', 'a', 'b', 'b', 'b'];
   const nodes = cluster(6, { ...SILENT, regions, read: 'EACH_QUORUM', speculativeRetry: 50 * MS });
   const id = invoke(nodes, 0, read());
@@ -201,7 +204,7 @@ test('speculative retry asks a copy whose answer counts: one of the city that is
   expect(answered.toSorted((a, b) => a - b)).toEqual([3, 4, 5].filter((one) => one !== silent));
 });
 
-test('what was removed reads as nothing everywhere, and stays so for a copy that missed it', () => {
+test('a deleted key reads as null everywhere, including at a replica that missed the delete', () => {
   const nodes = cluster(3);
   invoke(nodes, 0, write(500));
   deliverAll(nodes);
@@ -218,7 +221,7 @@ test('what was removed reads as nothing everywhere, and stays so for a copy that
   expect(nodes.replies.get(paid)?.outcome).toBe('declined');
 });
 
-test('a request that comes twice is carried out once, also by who keeps no copy', () => {
+test('a duplicated request is applied once, even by a coordinator that is not an owner', () => {
   const nodes = cluster(4, { n: 2 });
   const outsider = preferenceOrder(state(nodes, 0).ring, 'wallet')[3]!;
   const id = invoke(nodes, outsider, pay(100));
@@ -230,7 +233,7 @@ test('a request that comes twice is carried out once, also by who keeps no copy'
   expect(held(nodes).filter((data) => data !== null)).toEqual([500, 500]);
 });
 
-test('any of the latest sixteen payments of a client may come again', () => {
+test('retries of any of a client’s last sixteen payments are deduplicated', () => {
   const nodes = cluster(3);
   const paid = Array.from({ length: 16 }, () => {
     const id = invoke(nodes, 0, pay(10));
@@ -242,7 +245,7 @@ test('any of the latest sixteen payments of a client may come again', () => {
   expect(held(nodes)).toEqual([440, 440, 440]);
 });
 
-test('what was declined stays declined when it is asked again, though there is money by then', () => {
+test('a retry of a declined payment is declined again, even if funds have arrived since', () => {
   const nodes = cluster(3);
   const id = invoke(nodes, 0, pay(700));
   deliverAll(nodes);

@@ -1,9 +1,9 @@
 /**
- * Placement, quorums, refusals and hints: one claim each of the Dynamo paper (DeCandia et al., SOSP
- * 2007; sections as numbered there) and of Apache Cassandra's documentation, on bare replicas.
+ * Tests placement, quorums, unavailability and hints on replicas without the kernel. Each test checks one claim of
+ * the Dynamo paper (DeCandia et al., SOSP 2007; § as numbered there) or of Apache Cassandra's documentation.
  */
 import { expect, test } from 'vitest';
-import { advance, compare, join } from '../../src/engine/causality/version-vector.ts';
+import { advanceVector, compare, joinVectors } from '../../src/engine/causality/version-vector.ts';
 import { dynamo } from '../../src/engine/protocol/dynamo/dynamo.ts';
 import { preferenceOrder, ringOf } from '../../src/engine/protocol/dynamo/ring.ts';
 import {
@@ -31,7 +31,7 @@ const ALWAYS_AN_ANSWER = { read: 'ONE', write: 'ONE', quorum: 'sloppy' } as cons
 const NO_REPAIR = { readRepair: 'off', hintedHandoff: false, antiEntropyInterval: 0 } as const;
 const ISLAND = groups([0, 1], [2, 3, 4]);
 
-test('§4.2 a replica that joins takes keys over, and no key moves between the others', () => {
+test('§4.2 a joining replica takes over some keys, and no key moves between the existing replicas', () => {
   const [four, five] = [ringOf([0, 1, 2, 3], 1), ringOf([0, 1, 2, 3, 4], 1)];
   const keys = Array.from({ length: 1000 }, (_, index) => `wallet-${index}`);
   const first = (ring: typeof four, key: string): number => preferenceOrder(ring, key)[0]!;
@@ -42,7 +42,7 @@ test('§4.2 a replica that joins takes keys over, and no key moves between the o
   expect(moved.length).toBeLessThan(300);
 });
 
-test('§4.3 a key is replicated at n distinct replicas, and the rest hold nothing of it', () => {
+test('§4.3 a key is stored on exactly the first n replicas of its preference list', () => {
   const nodes = cluster(5, { n: 3 });
   invoke(nodes, 0, write(500));
   deliverAll(nodes);
@@ -55,18 +55,18 @@ test('§4.3 a key is replicated at n distinct replicas, and the rest hold nothin
 
 test('§4.4 the vector clock example: D5 [Sx3, Sy1, Sz1] reconciles D3 and D4', () => {
   const [Sx, Sy, Sz] = [0, 1, 2];
-  const d1 = advance([], Sx, 1);
-  const d2 = advance(d1, Sx, 2);
-  const d3 = advance(d2, Sy, 1);
-  const d4 = advance(d2, Sz, 1);
+  const d1 = advanceVector([], Sx, 1);
+  const d2 = advanceVector(d1, Sx, 2);
+  const d3 = advanceVector(d2, Sy, 1);
+  const d4 = advanceVector(d2, Sz, 1);
   expect(compare(d1, d2)).toBe('before');
   expect(compare(d3, d4)).toBe('concurrent');
-  const d5 = advance(join(d3, d4), Sx, 3);
+  const d5 = advanceVector(joinVectors(d3, d4), Sx, 3);
   expect(d5).toEqual([3, 1, 1]);
   expect([compare(d5, d3), compare(d5, d4)]).toEqual(['after', 'after']);
 });
 
-test('§4.5 any replica coordinates any key, also one that holds no copy', () => {
+test('§4.5 any replica can coordinate a key, even one that does not store it', () => {
   const nodes = cluster(5, { n: 2 });
   const outsider = preferenceOrder(state(nodes, 0).ring, 'wallet')[4]!;
   const paid = invoke(nodes, outsider, pay(100));
@@ -107,14 +107,14 @@ test('readFanout all asks every live replica and still answers after R', () => {
   expect(nodes.replies.get(id)?.outcome).toBe('ok');
 });
 
-test('writeFanout quorum sends just enough copies', () => {
+test('writeFanout quorum sends a write to only W replicas', () => {
   const nodes = cluster(5, { writeFanout: 'quorum' });
   invoke(nodes, 0, write(500));
   deliverAll(nodes);
   expect(held(nodes).filter((data) => data === 500)).toHaveLength(3);
 });
 
-test('§4.5 R + W > N: a read meets the last acknowledged write', () => {
+test('§4.5 R + W > N: a read returns the last acknowledged write', () => {
   const nodes = cluster(3, NO_REPAIR);
   invoke(nodes, 0, write(500));
   drop(nodes, 0, 2);
@@ -124,7 +124,7 @@ test('§4.5 R + W > N: a read meets the last acknowledged write', () => {
   expect(nodes.replies.get(seen)?.seen?.data).toBe(500);
 });
 
-test('what every copy has answered leaves nothing open', () => {
+test('an operation leaves no coordinator state or timer once every replica has replied', () => {
   const nodes = cluster(3);
   for (const op of [write(500), pay(100), read()]) {
     invoke(nodes, 0, op);
@@ -134,7 +134,7 @@ test('what every copy has answered leaves nothing open', () => {
   }
 });
 
-test('R + W <= N: a read can miss it', () => {
+test('R + W <= N: a read can miss an acknowledged write', () => {
   const nodes = cluster(3, { ...NO_REPAIR, read: 'ONE', write: 'ONE' });
   const wrote = invoke(nodes, 0, write(500));
   expect(nodes.replies.get(wrote)?.outcome).toBe('ok');
@@ -142,14 +142,14 @@ test('R + W <= N: a read can miss it', () => {
   expect(nodes.replies.get(seen)?.seen?.data).toBe(600);
 });
 
-test('R + W > N is not linearizable: of two reads during a write, the later one sees less', () => {
+test('R + W > N is not linearizable: of two reads during a write, the later can return the older value', () => {
   const nodes = cluster(3, { readRepair: 'async' });
   const wrote = invoke(nodes, 2, write(500));
   const first = invoke(nodes, 2, read());
   deliver(nodes, 2, 0, 'read-request');
   deliver(nodes, 0, 2, 'read-reply');
   expect(nodes.replies.get(first)?.seen?.data).toBe(500);
-  // The repair of n0 and both copies are still on their way.
+  // The read repair of n0 and both replication messages are still in flight.
   const second = invoke(nodes, 1, read());
   deliver(nodes, 1, 0, 'read-request');
   deliver(nodes, 0, 1, 'read-reply');
@@ -169,7 +169,7 @@ test('a write that timed out can surface later', () => {
   expect(nodes.replies.get(seen)?.seen).toEqual({ id: wrote, data: 500 });
 });
 
-test('a quorum is not a lock: two payments race at QUORUM without any cut, and both succeed', () => {
+test('a quorum is not a lock: two concurrent payments at QUORUM both succeed from the same balance', () => {
   const nodes = cluster(3);
   const both = [invoke(nodes, 0, pay(400)), invoke(nodes, 1, pay(300))];
   deliverAll(nodes);
@@ -178,20 +178,20 @@ test('a quorum is not a lock: two payments race at QUORUM without any cut, and b
   expect(new Set(held(nodes)).size).toBe(1);
 });
 
-test('cas at QUORUM is not atomic either', () => {
+test('two concurrent compare-and-sets at QUORUM can both succeed', () => {
   const nodes = cluster(3);
   const both = [invoke(nodes, 0, cas(0, 1)), invoke(nodes, 1, cas(0, 2))];
   deliverAll(nodes);
   expect(both.map((id) => nodes.replies.get(id)?.outcome)).toEqual(['ok', 'ok']);
 });
 
-test('at R = W = 1 a coordinator reads, decides and writes in one step: its payments are serial', () => {
+test('at R = W = 1, payments through one coordinator are applied serially', () => {
   const nodes = cluster(3, ALWAYS_AN_ANSWER);
   const ids = [pay(400), pay(400)].map((op) => invoke(nodes, 0, op));
   expect(ids.map((id) => nodes.replies.get(id)?.outcome)).toEqual(['ok', 'declined']);
 });
 
-test('Cassandra: unavailable is decided before anything is sent', () => {
+test('Cassandra: a request without a reachable quorum fails before any message is sent', () => {
   const nodes = cluster(5);
   run(nodes, SECOND, ISLAND);
   for (const op of [read(), write(1), pay(1), cas(0, 1)]) {
@@ -228,7 +228,7 @@ test('Cassandra: a hint does not count towards ONE and above', () => {
   expect(hintsAt(nodes, others[0]!)).toBe(0);
 });
 
-test('§4.6 sloppy quorum: the same write is taken by the first n healthy replicas', () => {
+test('§4.6 sloppy quorum: with the owners unreachable, the first n healthy replicas accept a write', () => {
   const nodes = cluster(4, { n: 2, ...ALWAYS_AN_ANSWER, write: 2 });
   const [a, b, ...others] = preferenceOrder(state(nodes, 0).ring, 'wallet');
   const ownersCutOff = groups([a!, b!], others);
@@ -236,7 +236,7 @@ test('§4.6 sloppy quorum: the same write is taken by the first n healthy replic
   const id = invoke(nodes, others[0]!, write(500));
   run(nodes, 100 * MS, ownersCutOff);
   expect(nodes.replies.get(id)?.outcome).toBe('ok');
-  // Kept in a separate store, with the owner it is meant for.
+  // Hints are stored separately from data, tagged with their intended owner.
   expect(others.map((replica) => state(nodes, replica).store.has('wallet'))).toEqual([
     false,
     false,
@@ -255,20 +255,20 @@ test('§4.6 sloppy quorum: the same write is taken by the first n healthy replic
   expect(others.map((replica) => hintsAt(nodes, replica))).toEqual([0, 0]);
 });
 
-test('Cassandra: the coordinator keeps hints for replicas that are down, and for silent ones', () => {
+test('Cassandra: the coordinator stores hints for suspected replicas and for those that time out', () => {
   const nodes = cluster(5);
   run(nodes, SECOND, ISLAND);
   invoke(nodes, 2, write(500));
   expect(dynamo.hintsFor(state(nodes, 2)).map(({ owner }) => owner)).toEqual(
     expect.arrayContaining([0, 1]),
   );
-  // n4 falls silent, but nobody knows yet: it gets its hint at the write time-out.
+  // n4 is unreachable but not yet suspected, so its hint is stored at the write timeout.
   drop(nodes, 2, 4);
   run(nodes, 2 * SECOND, groups([0, 1], [2, 3], [4]));
   expect(hintsAt(nodes, 2)).toBe(3);
 });
 
-test('Cassandra: after three hours no new hints are kept, and those there are handed over', () => {
+test('Cassandra: no new hints are stored after three hours, but existing hints are still delivered', () => {
   const nodes = cluster(2, {
     read: 'ONE',
     write: 'ONE',
@@ -293,7 +293,7 @@ test('Cassandra: after three hours no new hints are kept, and those there are ha
   expect(here).toEqual([500, 5, null]);
 });
 
-test('a stand-in keeps what a write rests on, however long the owner has been away', () => {
+test('a fallback replica stores a sloppy-quorum write even after the hint window has expired', () => {
   const nodes = cluster(4, { n: 2, ...ALWAYS_AN_ANSWER, write: 2, hintWindow: SECOND });
   const [a, b, ...others] = preferenceOrder(state(nodes, 0).ring, 'wallet');
   const ownersCutOff = groups([a!, b!], others);

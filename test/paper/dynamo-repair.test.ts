@@ -1,6 +1,6 @@
 /**
- * Repair, conflict resolution, retries and crashes: one claim each of the Dynamo paper (DeCandia et
- * al., SOSP 2007) and of Apache Cassandra's documentation, on bare replicas.
+ * Tests repair, conflict resolution, retries and crashes on replicas without the kernel. Each test checks one
+ * claim of the Dynamo paper (DeCandia et al., SOSP 2007) or of Apache Cassandra's documentation.
  */
 import { expect, test } from 'vitest';
 import { dynamo } from '../../src/engine/protocol/dynamo/dynamo.ts';
@@ -36,7 +36,7 @@ const ISLAND = groups([0, 1], [2, 3, 4]);
 test.each([
   ['hints alone', { antiEntropyInterval: 0, readRepair: 'off' }],
   ['anti-entropy alone', { hintedHandoff: false, readRepair: 'off' }],
-] as const)('§4.6, §4.7 after a heal %s bring all copies together', (_, repairs) => {
+] as const)('§4.6, §4.7 after a partition heals, all replicas converge by %s', (_, repairs) => {
   const nodes = cluster(5, { ...ALWAYS_AN_ANSWER, ...repairs });
   run(nodes, SECOND, ISLAND);
   invoke(nodes, 0, pay(400));
@@ -50,7 +50,7 @@ test.each([
   expect([0, 1, 2, 3, 4].map((replica) => hintsAt(nodes, replica))).toEqual([0, 0, 0, 0, 0]);
 });
 
-test('a repair after a cut of one millisecond does not depend on anybody having noticed', () => {
+test('hints repair a write whose messages were lost, even if no replica was ever suspected', () => {
   const nodes = cluster(3, { ...ALWAYS_AN_ANSWER, antiEntropyInterval: 0 });
   invoke(nodes, 0, write(500));
   drop(nodes, 0, 1);
@@ -72,7 +72,7 @@ test('§4.5 read repair: a stale replica that was asked is brought up to date', 
   ]);
 });
 
-test('asynchronous repair also reaches who answered after the client was told', () => {
+test('asynchronous read repair also updates a replica that replied after the client got its answer', () => {
   const nodes = cluster(3, { ...NO_REPAIR, readFanout: 'all', readRepair: 'async' });
   invoke(nodes, 0, write(500));
   drop(nodes, 0, 2);
@@ -103,7 +103,7 @@ test('Cassandra: blocking read repair gives monotonic quorum reads', () => {
   expect(reads('blocking')).toEqual([500, 500]);
 });
 
-test('last writer wins: of two acknowledged concurrent writes one is thrown away, and said so', () => {
+test('last writer wins: one of two acknowledged concurrent writes is discarded and recorded as superseded', () => {
   const nodes = cluster(5, ALWAYS_AN_ANSWER);
   run(nodes, SECOND, ISLAND);
   const south = invoke(nodes, 0, write(100));
@@ -129,7 +129,7 @@ test('with skewed clocks even a write that began after the other had finished is
   expect(notesOf(nodes, 'superseded').every(({ dropped }) => dropped === later)).toBe(true);
 });
 
-test('a coordinator that saw a version writes above it, whatever its clock says', () => {
+test('a write is stamped above the version that its coordinator read, even with a slow clock', () => {
   const nodes = cluster(3, {}, [0, -10 * SECOND, 0]);
   invoke(nodes, 0, write(500));
   drop(nodes, 0, 1);
@@ -141,7 +141,7 @@ test('a coordinator that saw a version writes above it, whatever its clock says'
   expect(notesOf(nodes, 'superseded')).toEqual([]);
 });
 
-test('Cassandra: with stamps of the client a slow clock loses even to what the replica holds', () => {
+test('Cassandra: with client timestamps, a write from a slow clock loses to the replica’s stored value', () => {
   const nodes = cluster(2, { read: 'ONE', write: 'ONE', stamp: 'client' }, [0, -10 * SECOND]);
   invoke(nodes, 0, write(500));
   deliverAll(nodes);
@@ -151,7 +151,7 @@ test('Cassandra: with stamps of the client a slow clock loses even to what the r
   expect(held(nodes)).toEqual([500, 500]);
 });
 
-test('equal stamps are settled by replica, the same way everywhere', () => {
+test('equal timestamps are tie-broken by replica id, identically on every replica', () => {
   const nodes = cluster(3, ALWAYS_AN_ANSWER);
   invoke(nodes, 1, write(100));
   invoke(nodes, 0, write(200));
@@ -159,14 +159,14 @@ test('equal stamps are settled by replica, the same way everywhere', () => {
   expect(held(nodes)).toEqual([100, 100, 100]);
 });
 
-test('no two versions of a coordinator have the same stamp, however quickly they follow', () => {
+test('two writes by one coordinator at the same instant get different stamps', () => {
   const nodes = cluster(1, { stamp: 'client' });
   for (const key of ['wallet', 'bonus']) invoke(nodes, 0, write(1, key));
   const stamps = dynamo.versions(state(nodes, 0)).map(({ stamp }) => String(stamp));
   expect(new Set(stamps).size).toBe(2);
 });
 
-test('a retry is answered again without a new stamp; through another coordinator too, once it has the copy', () => {
+test('a retry gets the original reply without a new write, from any coordinator that has the version', () => {
   const nodes = cluster(3);
   const id = invoke(nodes, 0, pay(100));
   deliverAll(nodes);
@@ -181,7 +181,7 @@ test('a retry is answered again without a new stamp; through another coordinator
   expect(held(nodes)).toEqual([500, 500, 500]);
 });
 
-test('a payment asked for again is known, however many older writes of its client came by since', () => {
+test('a retried payment is deduplicated even after many of its client’s older writes arrive', () => {
   const nodes = cluster(3, { ...ALWAYS_AN_ANSWER, ...NO_REPAIR });
   const older = Array.from({ length: 40 }, (_, ordinal) => ({
     key: `key-${ordinal}`,
@@ -200,7 +200,7 @@ test('a payment asked for again is known, however many older writes of its clien
   expect(held(nodes)).toEqual([550, 550, 550]);
 });
 
-test('through a coordinator that has not seen it, a retried payment takes effect twice', () => {
+test('a retried payment takes effect twice through a coordinator that has not seen it', () => {
   const nodes = cluster(3, { ...ALWAYS_AN_ANSWER, ...NO_REPAIR });
   const id = invoke(nodes, 0, pay(100));
   nodes.now += 1;
@@ -211,7 +211,7 @@ test('through a coordinator that has not seen it, a retried payment takes effect
   expect(held(nodes)).toEqual([450, 450, 450]);
 });
 
-test('a crash keeps versions, hints and the latest stamp; suspicion and open operations are gone', () => {
+test('a restart keeps versions, hints and the latest stamp, and clears the suspected replicas', () => {
   const nodes = cluster(3, { ...ALWAYS_AN_ANSWER, antiEntropyInterval: 0 });
   const apart = groups([0], [1, 2]);
   run(nodes, SECOND, apart);
@@ -226,13 +226,13 @@ test('a crash keeps versions, hints and the latest stamp; suspicion and open ope
   expect(dynamo.held(state(nodes, 0), 'wallet')).toEqual({ id: again, data: 400 });
 });
 
-test('Cassandra: a periodic commit log answers before the disk, and a crash can lose what it said', () => {
+test('Cassandra: a periodic commit log acknowledges before syncing, so a crash can lose the write', () => {
   const after = (commitLog: 'batch' | 'periodic'): (string | null | undefined)[] => {
     const nodes = cluster(1, { commitLog });
     nodes.disk = 'manual';
     const id = invoke(nodes, 0, write(500));
     const outcome = nodes.replies.get(id)?.outcome;
-    // What a periodic log has not synced yet is lost with the machine.
+    // Simulate the crash losing the unsynced journal.
     nodes.journals[0]!.length = 0;
     crash(nodes, 0);
     restart(nodes, 0);
@@ -242,7 +242,7 @@ test('Cassandra: a periodic commit log answers before the disk, and a crash can 
   expect(after('periodic')).toEqual(['ok', '600']);
 });
 
-test('a stand-in acknowledges a hint once it is on its disk', () => {
+test('a fallback replica acknowledges a hint only once it is on disk', () => {
   const nodes = cluster(2, { n: 1, write: 'ONE', quorum: 'sloppy' });
   const [owner, standIn] = preferenceOrder(state(nodes, 0).ring, 'wallet');
   run(nodes, SECOND, groups([0], [1]));
@@ -254,7 +254,7 @@ test('a stand-in acknowledges a hint once it is on its disk', () => {
   expect(dynamo.hintsFor(state(nodes, standIn!))).toMatchObject([{ owner }]);
 });
 
-test('§4.8.3 failure detection is local: silence makes a suspect, any message clears it', () => {
+test('§4.8.3 failure detection is local: a silent replica is suspected until any message arrives from it', () => {
   const nodes = cluster(3);
   run(nodes, 300 * MS, groups([0, 1], [2]));
   expect([...state(nodes, 0).suspected]).toEqual([]);
@@ -268,7 +268,7 @@ test('§4.8.3 failure detection is local: silence makes a suspect, any message c
   expect([0, 1, 2].map((replica) => state(nodes, replica).suspected.size)).toEqual([0, 0, 0]);
 });
 
-test('a payment beyond the balance is declined, and declining writes nothing', () => {
+test('a payment above the balance is declined and writes nothing', () => {
   const nodes = cluster(3);
   const id = invoke(nodes, 0, pay(700));
   deliverAll(nodes);
@@ -280,18 +280,22 @@ test('a payment beyond the balance is declined, and declining writes nothing', (
   expect(nodes.journals.flat()).toEqual([]);
 });
 
-test('a clone goes its own way', () => {
+test('a cloned replica state is unaffected by later changes to the original', () => {
   const nodes = cluster(3, ALWAYS_AN_ANSWER);
   run(nodes, SECOND, groups([0], [1, 2]));
   invoke(nodes, 0, write(500));
   const before = state(nodes, 0);
-  const copy = dynamo.clone(before);
-  expect(copy).toEqual(before);
-  const frozen = JSON.stringify([dynamo.versions(copy), dynamo.hintsFor(copy), dynamo.facts(copy)]);
+  const clone = dynamo.clone(before);
+  expect(clone).toEqual(before);
+  const frozen = JSON.stringify([
+    dynamo.versions(clone),
+    dynamo.hintsFor(clone),
+    dynamo.facts(clone),
+  ]);
   run(nodes, 2 * SECOND);
   invoke(nodes, 0, write(400));
-  expect(JSON.stringify([dynamo.versions(copy), dynamo.hintsFor(copy), dynamo.facts(copy)])).toBe(
-    frozen,
-  );
+  expect(
+    JSON.stringify([dynamo.versions(clone), dynamo.hintsFor(clone), dynamo.facts(clone)]),
+  ).toBe(frozen);
   expect(dynamo.facts(before).hints).toBe(0);
 });

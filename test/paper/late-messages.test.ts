@@ -1,4 +1,4 @@
-/** What arrives after its moment has passed, or on a clock that is behind, undoes nothing. */
+/** Checks that late messages and slow clocks do not undo earlier progress. */
 import { expect, test } from 'vitest';
 import { entriesFrom, lastIndex } from '../../src/engine/protocol/raft/log.ts';
 import type { RaftRecord } from '../../src/engine/protocol/raft/messages.ts';
@@ -10,7 +10,7 @@ import { Cluster } from '../trace/raft/cluster.ts';
 
 const SECOND = 1_000_000;
 
-/** A leader and a follower that have dropped the front of their logs. */
+/** Returns a cluster whose leader and follower have both compacted their logs. */
 function compacted(): Cluster {
   const cluster = new Cluster({ size: 2, settings: { snapshotAfter: 4 } });
   cluster.elect(0);
@@ -23,7 +23,7 @@ function compacted(): Cluster {
   return cluster;
 }
 
-test('a pre-vote that is granted once the leader has been heard again elects nobody', () => {
+test('pre-votes that arrive after the leader is heard from again do not start an election', () => {
   const cluster = new Cluster({ size: 5 });
   cluster.elect(0);
   cluster.now += SECOND;
@@ -35,7 +35,7 @@ test('a pre-vote that is granted once the leader has been heard again elects nob
   expect(cluster.state(1)).toMatchObject({ term: 1, leader: 0, role: { kind: 'follower' } });
 });
 
-test('entries that begin before the snapshot and end after it leave the log as it is', () => {
+test('an AppendEntries that overlaps the snapshot leaves the log unchanged', () => {
   const cluster = compacted();
   const { log, term } = cluster.state(1);
   const all = cluster.seats[1]!.journal.flatMap((record) =>
@@ -57,13 +57,13 @@ test('entries that begin before the snapshot and end after it leave the log as i
   expect(cluster.invariants.broken).toEqual([]);
 });
 
-test('a log without its front still gives no more entries than it is asked for', () => {
+test('a compacted log returns no more entries than requested', () => {
   const { log } = compacted().state(0);
   expect(log.first).toBeGreaterThan(0);
   expect(entriesFrom(log, log.first + 1, 1)).toEqual([log.entries[1]]);
 });
 
-test('a replica that began in term 1 is still there after a crash', () => {
+test('a replica’s preset initial term and log survive a crash', () => {
   const members = [0, 1];
   const past = { term: 1, log: [1], elapsed: 0 };
   const config = { ...raftConfig(members), past };
@@ -79,13 +79,13 @@ test('a replica that began in term 1 is still there after a crash', () => {
   };
   const persist = (record: RaftRecord): unknown => journal.push(record);
   const first = raft.boot(0, config, journal);
-  const kept = { persist, persistMeanwhile: () => true };
-  raft.step(first, { kind: 'started', now: 0 }, config, { ...out, ...kept, note: nothing });
+  const persistence = { persist, persistMeanwhile: () => true };
+  raft.step(first, { kind: 'started', now: 0 }, config, { ...out, ...persistence, note: nothing });
   expect(first.term).toBe(1);
   expect(raft.boot(0, config, journal)).toMatchObject({ term: 1, log: { length: 2 } });
 });
 
-test('a read whose answer was lost is answered again while others are still silent', () => {
+test('a retried read is answered again while other replicas have not yet replied', () => {
   const nodes = dynamo.cluster(3, { read: 'ONE', readFanout: 'all' });
   const id = dynamo.invoke(nodes, 0, dynamo.read());
   const answers = (): number => nodes.log.filter((line) => line.includes('  answer')).length;
@@ -97,7 +97,7 @@ test('a read whose answer was lost is answered again while others are still sile
   expect(answers()).toBe(2);
 });
 
-test('an acknowledged repair whose read has timed out answers nobody again', () => {
+test('a read repair acknowledged after its read timed out sends no second reply', () => {
   const nodes = dynamo.cluster(3, { read: 'ALL', readRepair: 'blocking', hintedHandoff: false });
   dynamo.invoke(nodes, 0, dynamo.write(500));
   dynamo.drop(nodes, 0, 2);
@@ -115,7 +115,7 @@ test('an acknowledged repair whose read has timed out answers nobody again', () 
   expect(dynamo.held(nodes)).toEqual([500, 500, 500]);
 });
 
-test('whoever writes over a version on a clock that is behind does supersede it', () => {
+test('a write from a replica with a slow clock supersedes the version that the replica holds', () => {
   const nodes = dynamo.cluster(3, {}, [0, -SECOND / 2]);
   for (const [replica, data] of [500, 400].entries()) {
     dynamo.invoke(nodes, replica, dynamo.write(data));

@@ -27,7 +27,7 @@ describe('ReadIndex (dissertation 6.4)', () => {
     expect(answers(cluster, id)).toMatchObject([{ outcome: 'ok', seen: { data: 0 } }]);
   });
 
-  test('(2) its read index is the commit index when it began', () => {
+  test('(2) the read index is the commit index at the start of the read', () => {
     const cluster = new Cluster({ size: 3 });
     cluster.elect(0);
     cluster.invoke(0, write(7));
@@ -36,7 +36,7 @@ describe('ReadIndex (dissertation 6.4)', () => {
     expect(cluster.state(0).role).toMatchObject({ reads: [{ readIndex: 2 }] });
   });
 
-  test('(3) only a heartbeat round that began after the read counts, from a majority', () => {
+  test('(3) a read waits for a majority to acknowledge a heartbeat sent after it began', () => {
     const cluster = new Cluster({ size: 5 });
     cluster.elect(0);
     cluster.timeout(0, 'heartbeat');
@@ -52,7 +52,7 @@ describe('ReadIndex (dissertation 6.4)', () => {
     expect(answers(cluster, id)).toMatchObject([{ outcome: 'ok', seen: { data: 0 } }]);
   });
 
-  test('(4) it answers from a state that has applied the read index', () => {
+  test('(4) a read is answered from a state that has applied the read index', () => {
     const cluster = new Cluster({ size: 3 });
     cluster.elect(0);
     cluster.invoke(0, write(7));
@@ -79,7 +79,7 @@ describe('ReadIndex (dissertation 6.4)', () => {
     expect(answers(cluster, id)).toMatchObject([{ outcome: 'failed', why: 'stepped-down' }]);
   });
 
-  test('reads need no entry in the log', () => {
+  test('a read appends no log entry', () => {
     const cluster = new Cluster({ size: 3 });
     cluster.elect(0);
     cluster.invoke(0, read);
@@ -89,7 +89,7 @@ describe('ReadIndex (dissertation 6.4)', () => {
 });
 
 describe('sessions (§8, dissertation 6.3)', () => {
-  test('an operation that comes twice takes effect once and gets the same reply', () => {
+  test('a retried operation applies once and gets the same reply', () => {
     const cluster = new Cluster({ size: 3, initial: { x: 500 } });
     cluster.elect(0);
     const id = cluster.invoke(0, pay(100), 0, 4);
@@ -102,7 +102,7 @@ describe('sessions (§8, dissertation 6.3)', () => {
     expect(first).toMatchObject({ outcome: 'ok', seen: { data: 500 }, data: 400 });
   });
 
-  test('twice while the first is on its way: one entry', () => {
+  test('a retry while the original is in flight appends no second entry', () => {
     const cluster = new Cluster({ size: 3, initial: { x: 500 } });
     cluster.elect(0);
     cluster.invoke(1, pay(100), 0, 0);
@@ -112,7 +112,7 @@ describe('sessions (§8, dissertation 6.3)', () => {
     expect(cluster.value(2)).toBe(400);
   });
 
-  test('the session is replicated: the next leader knows it too', () => {
+  test('a new leader deduplicates a retry of an operation that its predecessor committed', () => {
     const cluster = new Cluster({ size: 3, initial: { x: 500 } });
     cluster.elect(0);
     const id = cluster.invoke(0, pay(100), 0, 0);
@@ -134,14 +134,14 @@ describe('sessions (§8, dissertation 6.3)', () => {
     cluster.timeout(1);
     cluster.deliver(1, 2);
     cluster.deliver(2, 1);
-    // n1 leads and has the payment, uncommitted; the client asks again.
+    // n1 is leader and holds the payment uncommitted; the client retries.
     const id = cluster.invoke(1, pay(100), 0, 0);
     cluster.stabilize();
     expect(answers(cluster, id)).toMatchObject([{ outcome: 'ok', data: 400 }]);
     expect(cluster.value(1)).toBe(400);
   });
 
-  test('an operation older than the last one of its client is not applied late', () => {
+  test('an operation older than its client’s latest is not applied', () => {
     const cluster = new Cluster({ size: 3, initial: { x: 500 } });
     cluster.elect(0);
     cluster.invoke(0, pay(100), 0, 5);
@@ -153,8 +153,8 @@ describe('sessions (§8, dissertation 6.3)', () => {
   });
 });
 
-describe('what a cut does to clients', () => {
-  test('a cut-off replica that knows no leader asks round and refuses: 2 of 5', () => {
+describe('Raft client requests without a reachable leader', () => {
+  test('a leaderless replica in a minority probes its peers and refuses, reporting 2 of 5', () => {
     const cluster = new Cluster({ size: 5, initial: { x: 500 } });
     cluster.elect(2);
     cluster.cut(...island);
@@ -181,7 +181,7 @@ describe('what a cut does to clients', () => {
     expect(cluster.value(0)).toBe(500);
   });
 
-  test('each asking round counts anew', () => {
+  test('each probe round counts reachable peers from scratch', () => {
     const cluster = new Cluster({ size: 5 });
     cluster.invoke(0, read);
     cluster.stabilize();
@@ -195,7 +195,7 @@ describe('what a cut does to clients', () => {
     expect(answers(cluster, id)).toMatchObject([{ gathered: { have: 1, of: 5, need: 3 } }]);
   });
 
-  test('an answer to an earlier round counts in no later one', () => {
+  test('a late reply to an earlier probe round is not counted', () => {
     const cluster = new Cluster({ size: 3 });
     cluster.invoke(0, read);
     cluster.deliver(0, 1);
@@ -209,7 +209,7 @@ describe('what a cut does to clients', () => {
     expect(answers(cluster, id)).toMatchObject([{ gathered: { have: 1, of: 3, need: 2 } }]);
   });
 
-  test('asking round elects nobody and moves no term', () => {
+  test('a probe round starts no election and changes no term', () => {
     const cluster = new Cluster({ size: 3 });
     cluster.invoke(0, read);
     cluster.stabilize();
@@ -220,7 +220,7 @@ describe('what a cut does to clients', () => {
     ]);
   });
 
-  test('requests that come while it asks share the round, each with its own time', () => {
+  test('concurrent requests share one probe round but have separate deadlines', () => {
     const cluster = new Cluster({ size: 3 });
     cluster.now = 1_000_000;
     const first = cluster.invoke(0, read, 0);
@@ -234,7 +234,7 @@ describe('what a cut does to clients', () => {
     expect(cluster.seats[0]!.timers.get('gather')).toEqual([60_000, 60_000]);
   });
 
-  test('a leader that appears in time gets what was held back', () => {
+  test('a queued request is forwarded to a leader elected before its deadline', () => {
     const cluster = new Cluster({ size: 3 });
     const id = cluster.invoke(0, write(7));
     cluster.elect(1);
@@ -242,7 +242,7 @@ describe('what a cut does to clients', () => {
     expect(cluster.seats[0]!.timers.has('gather')).toBe(false);
   });
 
-  test('a replica that becomes leader serves what it held back', () => {
+  test('a replica that becomes leader serves its queued requests', () => {
     const cluster = new Cluster({ size: 3 });
     const writing = cluster.invoke(0, write(7), 0);
     const reading = cluster.invoke(0, read, 1);
@@ -282,7 +282,7 @@ describe('what a cut does to clients', () => {
     expect(cluster.value(3)).toBe(7);
   });
 
-  test('a forwarded read whose leader is lost has certainly failed', () => {
+  test('a forwarded read fails definitely when its leader is lost', () => {
     const cluster = new Cluster({ size: 3 });
     cluster.elect(0);
     const id = cluster.invoke(1, read);
@@ -290,7 +290,7 @@ describe('what a cut does to clients', () => {
     expect(answers(cluster, id)).toMatchObject([{ outcome: 'failed', why: 'stepped-down' }]);
   });
 
-  test('who is no leader says so, and the request starts over', () => {
+  test('a request forwarded to a former leader is rejected and queued again', () => {
     const cluster = new Cluster({ size: 5 });
     cluster.elect(0);
     cluster.cut(...island);
@@ -303,7 +303,7 @@ describe('what a cut does to clients', () => {
     expect(answers(cluster, id)).toMatchObject([{ outcome: 'failed', why: 'no-leader' }]);
   });
 
-  test('a request that is on its way to who soon leads again is not given up', () => {
+  test('a forwarded request still succeeds if its target steps down and is re-elected', () => {
     const cluster = new Cluster({ size: 3 });
     cluster.elect(0);
     const refused = cluster.invoke(1, write(7), 1);
@@ -321,7 +321,7 @@ describe('what a cut does to clients', () => {
     }
   });
 
-  test('a majority on the other side goes on', () => {
+  test('the majority side of a partition keeps serving writes', () => {
     const cluster = new Cluster({ size: 5, initial: { x: 500 } });
     cluster.elect(0);
     cluster.cut(...island);
@@ -334,7 +334,7 @@ describe('what a cut does to clients', () => {
 });
 
 describe('registers', () => {
-  test('a declined payment changes nothing and says what it saw', () => {
+  test('a declined payment changes nothing and reports the balance that it read', () => {
     const cluster = new Cluster({ size: 3, initial: { x: 500 } });
     cluster.elect(0);
     const id = cluster.invoke(0, pay(900));
@@ -357,7 +357,7 @@ describe('registers', () => {
     expect(cluster.value(0)).toBe(5);
   });
 
-  test('what was removed reads as nothing, and leaves no data in the answer', () => {
+  test('writing null deletes the value and returns no data', () => {
     const cluster = new Cluster({ size: 1, initial: { x: 5 } });
     cluster.elect(0);
     const id = cluster.invoke(0, { f: 'write', key: 'x', data: null });
@@ -365,7 +365,7 @@ describe('registers', () => {
     expect(cluster.value(0)).toBeNull();
   });
 
-  test('a read that goes through the log changes nothing', () => {
+  test('a read applied through the log leaves the state unchanged', () => {
     const registers = createRegisters({ x: 5 });
     const state = registers.initial();
     const seen = { id: 0, data: 5 };
@@ -373,7 +373,7 @@ describe('registers', () => {
     expect(registers.read(state, read)).toMatchObject({ seen });
   });
 
-  test('a key nobody wrote is absent', () => {
+  test('a key that was never written reads as null', () => {
     const cluster = new Cluster({ size: 1 });
     cluster.elect(0);
     cluster.invoke(0, { f: 'read', key: 'y' });

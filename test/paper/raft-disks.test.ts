@@ -1,4 +1,4 @@
-/** Disks that take time, on the real kernel (dissertation 10.2.1). */
+/** Raft with disk latency, on the real kernel (dissertation 10.2.1). */
 import { expect, test } from 'vitest';
 import { createSimulation, ENGINE_REVISION } from '../../src/engine/index.ts';
 import { entriesFrom } from '../../src/engine/protocol/raft/log.ts';
@@ -10,10 +10,10 @@ const BALANCE = 100_000;
 const PLACES = ['dadar', 'thane', 'panvel'];
 
 /**
- * Three places 2 ms from each other, each with somebody who pays Rs 1 and a disk that takes so many ms. The
- * first leads, as its timer has run the longest.
+ * Three sites 2 ms apart, each with a client paying Rs 1 and a disk latency of `disks[i]` ms. The first becomes
+ * leader because its election timer starts nearly expired.
  */
-function stage(disks: number[], gap: number, timeline: Intervention[] = []): Scenario {
+function slowDiskScenario(disks: number[], gap: number, timeline: Intervention[] = []): Scenario {
   return {
     version: 1,
     name: 'slow-disks',
@@ -68,29 +68,30 @@ function simulated(scenario: Scenario): Simulation {
   return simulation;
 }
 
-test('a payment takes the time of one disk, and the way there and back', () => {
-  const { latency } = simulated(stage([25, 25, 25], 500 * MS)).measures();
-  // From the leader's own place 29 ms; from the others there and back once more.
+test('a payment takes one disk write plus the network round trips', () => {
+  const { latency } = simulated(slowDiskScenario([25, 25, 25], 500 * MS)).measures();
+  // 29 ms from the leader's site; one more round trip from the other sites.
   expect(latency.write.p50).toBeGreaterThanOrEqual(29 * MS);
   expect(latency.write.p50).toBeLessThanOrEqual(34 * MS);
 });
 
-test('nothing that was confirmed is lost, whenever the power fails', () => {
-  // An answer rests on the second copy alone for most of the time, were the leader to count too soon.
+test('no acknowledged write is lost when all hosts crash, whatever the timing', () => {
+  // Only the second disk is fast: a leader that counted itself before its fsync would usually acknowledge with
+  // just one durable replica.
   let confirmed = 0;
   for (let at = 1500; at < 1600; at += 7) {
     const timeline = PLACES.flatMap((host, i): Intervention[] => [
       { kind: 'crash', at: (at + 2 * i) * MS, host },
       { kind: 'restart', at: (at + 300) * MS, host },
     ]);
-    const simulation = simulated(stage([100, 5, 100], 150 * MS, timeline));
+    const simulation = simulated(slowDiskScenario([100, 5, 100], 150 * MS, timeline));
     const { log } = simulation.replicas[0]!.state as RaftState;
-    const kept = new Set(
+    const logged = new Set(
       entriesFrom(log, 0).map((entry) => (entry.kind === 'command' ? entry.request.id : 0)),
     );
-    const told = simulation.history.filter(({ outcome }) => outcome === 'ok');
-    expect([at, told.filter(({ id }) => !kept.has(id))]).toEqual([at, []]);
-    confirmed += told.length;
+    const acknowledged = simulation.history.filter(({ outcome }) => outcome === 'ok');
+    expect([at, acknowledged.filter(({ id }) => !logged.has(id))]).toEqual([at, []]);
+    confirmed += acknowledged.length;
   }
   expect(confirmed).toBeGreaterThan(150);
 });

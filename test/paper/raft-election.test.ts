@@ -34,13 +34,13 @@ test('§5.1 a request with a stale term is refused', () => {
   cluster.inject(2, 0, appendEntries(1));
   expect(cluster.take(0, 2).message).toMatchObject({ term: 2, refused: {} });
   expect(cluster.state(0).leader).toBe(1);
-  // Nor does it get a vote that is still free.
+  // The stale request is refused even if the replica has not voted in this term.
   cluster.inject(1, 0, { kind: 'request-vote-reply', term: 9, granted: false });
   cluster.inject(2, 0, { ...vote, term: 8 });
   expect(cluster.take(0, 2).message).toMatchObject({ term: 9, granted: false });
 });
 
-test('§5.1 a vote outlives a crash', () => {
+test('§5.1 a vote survives a crash', () => {
   const cluster = new Cluster({ size: 3, settings: plain });
   cluster.timeout(0);
   cluster.deliver(0, 1);
@@ -52,7 +52,7 @@ test('§5.1 a vote outlives a crash', () => {
   expect(cluster.take(1, 2).message).toMatchObject({ granted: false });
 });
 
-test('§5.1 a vote leaves only once the disk has it', () => {
+test('§5.1 a vote is sent only after it is on disk', () => {
   const cluster = new Cluster({ size: 3, settings: plain });
   cluster.holdDisk(1);
   cluster.timeout(0);
@@ -73,7 +73,7 @@ test('§5.2 a replica starts as a follower and stays one while it hears its lead
   expect(roles(cluster)).toEqual(['leader', 'follower', 'follower']);
 });
 
-test('§5.2 a candidate raises its term, votes for itself and asks all others at once', () => {
+test('§5.2 a candidate increments its term, votes for itself and requests votes from all peers', () => {
   const cluster = new Cluster({ size: 5, settings: plain });
   cluster.timeout(0);
   expect(cluster.state(0)).toMatchObject({ term: 1, votedFor: 0, role: { kind: 'candidate' } });
@@ -93,7 +93,7 @@ test('§5.2 a candidate wins with the votes of a majority, and not before', () =
   expect(cluster.state(0).role.kind).toBe('leader');
 });
 
-test('§5.2 the same vote twice counts once', () => {
+test('§5.2 a duplicated vote counts once', () => {
   const cluster = new Cluster({ size: 5, settings: plain });
   cluster.timeout(0);
   for (let i = 0; i < 3; i++) {
@@ -139,7 +139,7 @@ test('§5.2 after a split vote a candidate times out and starts a new term', () 
   expect(cluster.state(1).term).toBe(2);
 });
 
-test('§5.2 a leader tells everybody at once', () => {
+test('§5.2 a new leader sends AppendEntries immediately', () => {
   const cluster = new Cluster({ size: 3, settings: plain });
   cluster.timeout(0);
   cluster.deliver(0, 1);
@@ -154,15 +154,18 @@ test.each([
   ['the same last term and a longer log', [1, 1], [1], true],
   ['the same last term and a shorter log', [1], [1, 1], false],
   ['an equal log', [1, 1], [1, 1], true],
-])('§5.4.1 a candidate with %s: is its vote granted?', (_, candidate, voter, granted) => {
-  const journals = [logOf(3, candidate), logOf(3, voter)];
-  const cluster = new Cluster({ size: 2, settings: plain, journals });
-  cluster.timeout(0);
-  cluster.deliver(0, 1);
-  expect(cluster.take(1, 0).message).toMatchObject({ granted });
-});
+])(
+  '§5.4.1 only an up-to-date log gets the vote: a candidate with %s',
+  (_, candidate, voter, granted) => {
+    const journals = [logOf(3, candidate), logOf(3, voter)];
+    const cluster = new Cluster({ size: 2, settings: plain, journals });
+    cluster.timeout(0);
+    cluster.deliver(0, 1);
+    expect(cluster.take(1, 0).message).toMatchObject({ granted });
+  },
+);
 
-test('members and their number come from the log, not from who can be reached', () => {
+test('the majority is computed from the logged membership, not from reachable peers', () => {
   const members = [0, 1, 2, 3, 4];
   const record: RaftRecord = {
     kind: 'entries',
@@ -180,15 +183,18 @@ test('members and their number come from the log, not from who can be reached', 
 test.each([
   [100_000, 300_000, [50_000, 200_000]],
   [150_000, 150_000, [1, 1]],
-])('who set its timer %i before the start waits for the rest', (elapsed, max, left) => {
-  const past = { term: 2, log: [1, 2], elapsed };
-  const cluster = new Cluster({ size: 3, settings: { electionTimeoutMax: max }, past });
-  expect(cluster.state(0).term).toBe(2);
-  expect(cluster.seats[0]!.timers.get('election')).toEqual(left);
-  cluster.crash(0);
-  cluster.restart(0);
-  expect(cluster.state(0)).toMatchObject({ term: 2, log: { length: 3 } });
-});
+])(
+  'an election timer that starts with %i µs elapsed runs only for the remainder',
+  (elapsed, max, left) => {
+    const past = { term: 2, log: [1, 2], elapsed };
+    const cluster = new Cluster({ size: 3, settings: { electionTimeoutMax: max }, past });
+    expect(cluster.state(0).term).toBe(2);
+    expect(cluster.seats[0]!.timers.get('election')).toEqual(left);
+    cluster.crash(0);
+    cluster.restart(0);
+    expect(cluster.state(0)).toMatchObject({ term: 2, log: { length: 3 } });
+  },
+);
 
 test('9.6 (PreVote) a replica that is cut off does not raise its term', () => {
   const cluster = new Cluster({ size: 3 });
@@ -203,7 +209,7 @@ test('9.6 (PreVote) a replica that is cut off does not raise its term', () => {
   expect(roles(cluster)).toEqual(['leader', 'follower', 'follower']);
 });
 
-test('4.2.3 who hears a leader does not help to depose it', () => {
+test('4.2.3 a follower with a live leader rejects pre-votes', () => {
   const cluster = new Cluster({ size: 3 });
   cluster.elect(0);
   cluster.timeout(1);
@@ -215,7 +221,7 @@ test('4.2.3 who hears a leader does not help to depose it', () => {
   expect(() => cluster.take(1, 2)).toThrow();
 });
 
-test('4.2.3 who has lost sight of its leader helps the next one', () => {
+test('4.2.3 a follower that no longer has a leader grants pre-votes', () => {
   const cluster = new Cluster({ size: 3 });
   cluster.elect(0);
   cluster.inject(2, 1, { kind: 'request-vote', term: 5, lastLogIndex: 0, lastLogTerm: 0 });
@@ -227,7 +233,7 @@ test('4.2.3 who has lost sight of its leader helps the next one', () => {
   expect(cluster.take(1, 2).message).toMatchObject({ kind: 'pre-vote-reply', granted: true });
 });
 
-test('9.6 (PreVote) a promise counts for the term that it was asked for, and no later one', () => {
+test('9.6 (PreVote) a pre-vote granted for one term does not count in a later term', () => {
   const cluster = new Cluster({ size: 5 });
   cluster.timeout(0);
   for (const id of [1, 2]) cluster.deliver(0, id);
@@ -237,7 +243,7 @@ test('9.6 (PreVote) a promise counts for the term that it was asked for, and no 
   expect(cluster.state(0)).toMatchObject({ term: 7, role: { kind: 'pre-candidate' } });
 });
 
-test('9.6 (PreVote) a pre-vote changes neither term nor vote of who grants it', () => {
+test('9.6 (PreVote) granting a pre-vote changes neither the voter’s term nor its vote', () => {
   const cluster = new Cluster({ size: 3 });
   cluster.timeout(0);
   cluster.deliver(0, 1);
@@ -254,7 +260,7 @@ test('6.2 (CheckQuorum) a leader without a majority for an election timeout step
   expect(cluster.seats[0]!.timers.has('heartbeat')).toBe(false);
 });
 
-test('6.2 (CheckQuorum) the time counts from the start of the round a majority acknowledged', () => {
+test('6.2 (CheckQuorum) the timeout runs from the start of the last majority-acknowledged round', () => {
   const cluster = new Cluster({ size: 5 });
   cluster.elect(0);
   cluster.now = 1_000_000;
@@ -267,7 +273,7 @@ test('6.2 (CheckQuorum) the time counts from the start of the round a majority a
   expect(cluster.seats[0]!.timers.get('election')).toEqual([220_000, 220_000]);
 });
 
-test('6.2 (CheckQuorum) off: a leader without a majority stays in office', () => {
+test('6.2 (CheckQuorum) when disabled, the leader sets no step-down timer', () => {
   const cluster = new Cluster({ size: 3, settings: plain });
   cluster.elect(0);
   expect(cluster.seats[0]!.timers.has('election')).toBe(false);

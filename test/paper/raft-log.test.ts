@@ -1,4 +1,4 @@
-/** The replicated log by itself: clones share its entries, and its front may be gone. */
+/** The Raft log in isolation: clones share entries, and a prefix may have been compacted. */
 import { expect, test } from 'vitest';
 import {
   appendEntry,
@@ -10,7 +10,7 @@ import {
 } from '../../src/engine/protocol/raft/log.ts';
 import type { Log } from '../../src/engine/protocol/raft/log.ts';
 
-/** A log that begins at index `first`, with an entry of each of these terms. */
+/** Builds a log that starts at index `first`, with one no-op per element of `terms`. */
 function logFrom(first: number, terms: readonly number[]): Log {
   const log = createLog(first);
   for (const term of terms) appendEntry(log, { term, kind: 'no-op' });
@@ -18,7 +18,7 @@ function logFrom(first: number, terms: readonly number[]): Log {
 }
 const termsOf = (log: Log): number[] => entriesFrom(log, log.first).map(({ term }) => term);
 
-test('a clone sees nothing of what the other one appends', () => {
+test('appends to a log and to its clone do not affect each other', () => {
   const log = logFrom(0, [0, 1]);
   const other = cloneLog(log);
   appendEntry(log, { term: 2, kind: 'no-op' });
@@ -30,7 +30,7 @@ test('a clone sees nothing of what the other one appends', () => {
   ]);
 });
 
-test.each([0, 5])('what is cut off a log from index %i does not come back', (first) => {
+test.each([0, 5])('truncated entries stay removed after an append (first index %i)', (first) => {
   const log = logFrom(first, [1, 1, 2, 2]);
   truncateFrom(log, first + 2);
   appendEntry(log, { term: 3, kind: 'no-op' });

@@ -1,4 +1,3 @@
-/** Journals for replicas that begin with a past. */
 import type { RaftRecord } from '../../src/engine/protocol/raft/messages.ts';
 import { operationId } from '../../src/engine/model.ts';
 

@@ -1,4 +1,4 @@
-/** Who decides changes through the log: Raft §6, dissertation 4. */
+/** Membership changes: Raft §6, dissertation 4. */
 import { describe, expect, test } from 'vitest';
 import type { ReplicaId } from '../../src/engine/model.ts';
 import type { RaftSettings } from '../../src/engine/protocol/raft/settings.ts';
@@ -7,7 +7,7 @@ import { Cluster } from '../trace/raft/cluster.ts';
 const write = (data: number) => ({ f: 'write', key: 'x', data }) as const;
 const ALL = [0, 1, 2, 3, 4];
 
-/** The groups that have to agree, as a replica knows them. */
+/** Replica `id`'s view of the voter groups; two groups during joint consensus. */
 const groups = (cluster: Cluster, id: ReplicaId) => cluster.state(id).configuration.groups;
 
 function three(settings: RaftSettings = {}): Cluster {
@@ -17,7 +17,7 @@ function three(settings: RaftSettings = {}): Cluster {
 }
 
 describe('joint consensus (§6)', () => {
-  test('a configuration is in force as soon as it is in the log, committed or not', () => {
+  test('a configuration takes effect when appended, before it commits', () => {
     const cluster = three();
     cluster.cut([0, 3], [1, 2, 4]);
     cluster.configure(ALL);
@@ -32,7 +32,7 @@ describe('joint consensus (§6)', () => {
     ['a majority of the new group alone', [0, 3, 4], false],
     ['a majority of the old group alone', [0, 1], false],
     ['majorities of both', [0, 1, 3], true],
-  ])('on the way, %s decides: %s %s', (_, reached, decides) => {
+  ])('commits and elections need both groups: %s (%s) succeeds: %s', (_, reached, decides) => {
     const cluster = three();
     cluster.cut(
       reached,
@@ -42,7 +42,7 @@ describe('joint consensus (§6)', () => {
     cluster.invoke(0, write(7));
     cluster.stabilize();
     expect(cluster.replies).toHaveLength(decides ? 1 : 0);
-    // The leader gives up, and stands again.
+    // The leader steps down, then starts an election.
     cluster.timeout(0);
     cluster.now = 400_000;
     cluster.timeout(0);
@@ -50,7 +50,7 @@ describe('joint consensus (§6)', () => {
     expect(cluster.state(0).role.kind === 'leader').toBe(decides);
   });
 
-  test('a new leader that finds the way half gone brings it to its end', () => {
+  test('a new leader completes a half-finished membership change', () => {
     const cluster = three();
     cluster.cut([0, 1, 2], [3, 4]);
     cluster.configure(ALL, [0]);
@@ -64,10 +64,10 @@ describe('joint consensus (§6)', () => {
   });
 });
 
-describe('one server at a time (dissertation 4.1)', () => {
+describe('single-server membership changes (dissertation 4.1)', () => {
   const single = { membership: 'single-server' } as const;
 
-  test('each is committed before the next is begun', () => {
+  test('each change commits before the next starts', () => {
     const cluster = three(single);
     cluster.configure(ALL);
     expect(groups(cluster, 0)).toEqual([[0, 1, 2, 3]]);
@@ -77,14 +77,14 @@ describe('one server at a time (dissertation 4.1)', () => {
     expect(changes).toHaveLength(2);
   });
 
-  test('they are named in their order, not in that of their coming', () => {
+  test('voters are sorted by id, not by when they joined', () => {
     const cluster = new Cluster({ size: 3, settings: { ...single, voters: [1, 2] } });
     cluster.elect(1);
     cluster.configure([0, 1, 2]);
     expect(groups(cluster, 1)).toEqual([[0, 1, 2]]);
   });
 
-  test('not before the leader has committed an entry of its own term (the flaw found in 2015)', () => {
+  test('a change waits until the leader commits an entry of its own term (the 2015 bug)', () => {
     const cluster = three({ ...single, preVote: false });
     cluster.crash(0);
     cluster.configure(ALL);
@@ -98,7 +98,7 @@ describe('one server at a time (dissertation 4.1)', () => {
   });
 });
 
-test('who missed the operator’s last word does not undo it', () => {
+test('a new leader that missed the latest membership request does not revert it', () => {
   const cluster = three();
   cluster.configure([0, 1], [1, 2]);
   cluster.configure(ALL, [0]);
@@ -110,14 +110,14 @@ test('who missed the operator’s last word does not undo it', () => {
   expect(groups(cluster, 1)).toEqual([ALL]);
 });
 
-test('a word that a deposed leader took for fulfilled is not forgotten', () => {
+test('a membership request that a deposed leader considered complete is applied after its re-election', () => {
   const cluster = three();
   cluster.cut([0], [1, 2, 3, 4]);
   cluster.now = 400_000;
   cluster.elect(1);
   cluster.configure(ALL, [1, 2, 3, 4]);
   cluster.stabilize();
-  // As far as replica 0 knows, these three decide already.
+  // In replica 0's stale view, these three are already the voters.
   cluster.configure([0, 1, 2], [0]);
   cluster.heal();
   cluster.timeout(1, 'heartbeat');
@@ -128,7 +128,7 @@ test('a word that a deposed leader took for fulfilled is not forgotten', () => {
   expect(groups(cluster, 0)).toEqual([[0, 1, 2]]);
 });
 
-test('4.2.1 who lacks much of the log gets no vote yet', () => {
+test('4.2.1 a replica becomes a voter only after catching up on the log', () => {
   const cluster = three();
   cluster.cut([0, 1, 2], [3, 4]);
   for (let i = 0; i < 70; i++) cluster.invoke(0, write(i));
@@ -141,7 +141,7 @@ test('4.2.1 who lacks much of the log gets no vote yet', () => {
   expect(groups(cluster, 0)).toEqual([ALL]);
 });
 
-test('4.2.2 a leader that is removed commits that without its own copy, and then leads no more', () => {
+test('4.2.2 a leader commits its own removal without counting itself, then steps down', () => {
   const cluster = three();
   cluster.configure([1, 2]);
   for (const id of [1, 2]) {
@@ -149,7 +149,7 @@ test('4.2.2 a leader that is removed commits that without its own copy, and then
     cluster.deliver(id, 0);
   }
   expect(groups(cluster, 0)).toEqual([[1, 2]]);
-  // The announcement, and the entry itself: n0 and n1 have it now, but only n1 counts.
+  // Deliver the commit notice, then the entry. n0 and n1 now hold it, but only n1 counts.
   for (const _ of [1, 2]) {
     cluster.deliver(0, 1);
     cluster.deliver(1, 0);
@@ -167,13 +167,13 @@ test('4.2.2 a leader that is removed commits that without its own copy, and then
   expect(cluster.value(0)).toBe(7);
 });
 
-test('who decides nothing does not want to lead', () => {
+test('a non-voter does not start an election', () => {
   const cluster = new Cluster({ size: 3, settings: { voters: [0, 1] } });
   cluster.timeout(2);
   expect(cluster.state(2).role.kind).toBe('follower');
 });
 
-test.each([1, 2])('who alone decides among %i proves by itself that it leads', (size) => {
+test.each([1, 2])('a sole voter in a cluster of %i passes CheckQuorum by itself', (size) => {
   const cluster = new Cluster({ size, settings: { voters: [0] } });
   cluster.elect(0);
   cluster.seats[0]!.timers.delete('election');
@@ -182,7 +182,7 @@ test.each([1, 2])('who alone decides among %i proves by itself that it leads', (
   expect(cluster.seats[0]!.timers.has('election')).toBe(true);
 });
 
-test('4.1 a configuration that is cut off the log gives way to the one before', () => {
+test('4.1 truncating a configuration entry restores the previous configuration', () => {
   const cluster = three({ preVote: false });
   cluster.cut([0, 3], [1, 2, 4]);
   cluster.configure(ALL, [0]);
@@ -195,7 +195,7 @@ test('4.1 a configuration that is cut off the log gives way to the one before', 
   expect(groups(cluster, 0)).toEqual([[0, 1, 2]]);
 });
 
-test('who decides outlives a snapshot and a crash', () => {
+test('the configuration survives a snapshot and a crash', () => {
   const cluster = three({ snapshotAfter: 2 });
   cluster.configure([0, 1]);
   cluster.stabilize();

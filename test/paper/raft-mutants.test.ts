@@ -1,6 +1,6 @@
 /**
- * Well-known mistakes of Raft, one schedule each. With the mistake switched on the schedule
- * breaks a safety property; the same schedule leaves the real protocol unharmed.
+ * One schedule for each well-known Raft bug. With the bug injected, the schedule violates a safety property;
+ * without it, the schedule is safe.
  */
 import { expect, test } from 'vitest';
 import { RAFT_BUGS } from '../../src/engine/protocol/raft/bugs.ts';
@@ -15,14 +15,14 @@ const pay = { f: 'update', key: 'x', change: { kind: 'pay', amount: 100 } } as c
 
 interface Schedule {
   readonly options: ClusterOptions;
-  /** Drives the cluster; returns what is wrong, if anything. */
+  /** Drives the cluster and returns the violations found. */
   readonly run: (cluster: Cluster) => string[];
 }
 
 const brokenIn = (cluster: Cluster): string[] => [
   ...new Set(cluster.invariants.broken.map(({ invariant }) => invariant)),
 ];
-/** A read that returns older data than an acknowledged write contradicts the history. */
+/** Reports a stale read if operation `id` returned anything but `newest`. */
 const staleIn = (cluster: Cluster, id: number, newest: number): string[] =>
   cluster.replies.some((r) => r.id === id && r.reply.seen && r.reply.seen.data !== newest)
     ? ['stale read']
@@ -88,7 +88,7 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
       return brokenIn(cluster);
     },
   },
-  // A majority of two, of which one has the entry on its disk: the other one, the leader, forgets it.
+  // The majority is the leader and one follower; the leader crashes before its own fsync.
   'leader-counts-before-sync': {
     options: { size: 3, settings: { preVote: false } },
     run: (cluster) => {
@@ -125,13 +125,13 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
       cluster.elect(0);
       cluster.invoke(0, write(7));
       cluster.deliver(0, 1);
-      cluster.deliver(1, 0); // Committed and acknowledged; n1 does not know that it is.
+      cluster.deliver(1, 0); // The write is committed and acknowledged, but n1 does not know yet.
       cluster.crash(0);
       cluster.inFlight.length = 0;
       cluster.timeout(1);
       cluster.deliver(1, 2);
       cluster.deliver(2, 1);
-      cluster.drop(1, 2); // The no-op.
+      cluster.drop(1, 2); // Drops n1's no-op.
       const id = cluster.invoke(1, read, 1);
       if (cluster.inFlight.some(({ to }) => to === 2)) {
         cluster.deliver(1, 2);
@@ -220,8 +220,8 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
       return staleIn(cluster, id, 7);
     },
   },
-  // The flaw of single-server changes that was found after the dissertation: four decide, n0 adds n4, and
-  // n1 removes n0 before it knows of that.
+  // The single-server change bug found after the dissertation: of four voters, n0 adds n4 while n1, unaware of
+  // that, removes n0.
   'membership-before-own-term-commit': {
     options: {
       size: 5,
@@ -240,7 +240,7 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
       }
       cluster.cut([0, 3, 4], [1, 2]);
       cluster.stabilize();
-      // It steps down; then n3 has voted in the term already.
+      // The first timeout makes n0 step down; the second starts a term in which n3 has already voted.
       cluster.timeout(0);
       cluster.timeout(0);
       cluster.stabilize();
@@ -248,7 +248,7 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
       return brokenIn(cluster);
     },
   },
-  // Figure 10: a majority of the old three, and another one of the new five.
+  // Figure 10: disjoint majorities of the old three voters and the new five.
   'direct-switch': {
     options: { size: 5, settings: { preVote: false, voters: [0, 1, 2] } },
     run: (cluster) => {
@@ -264,7 +264,7 @@ const SCHEDULES: Record<RaftBug, Schedule> = {
   },
 };
 
-/** What each mistake leads to. */
+/** The violation that each injected bug causes. */
 const EXPECTED: Record<RaftBug, string> = {
   'commit-old-term-by-counting': 'Leader Completeness',
   'vote-not-persisted': 'Election Safety',
@@ -281,12 +281,12 @@ const EXPECTED: Record<RaftBug, string> = {
   'direct-switch': 'Leader Completeness',
 };
 
-test.each(RAFT_BUGS)('the mistake %s is caught', (bug) => {
+test.each(RAFT_BUGS)('detects the injected bug %s', (bug) => {
   const { options, run } = SCHEDULES[bug];
   expect(run(new Cluster({ ...options, bug }))).toContain(EXPECTED[bug]);
 });
 
-test.each(RAFT_BUGS)('the schedule against %s does not harm the real protocol', (bug) => {
+test.each(RAFT_BUGS)('correct Raft is safe under the schedule for %s', (bug) => {
   const { options, run } = SCHEDULES[bug];
   const cluster = new Cluster(options);
   expect(run(cluster)).toEqual([]);

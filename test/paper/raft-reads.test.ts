@@ -1,4 +1,4 @@
-/** Reads that spare the leader a round, or the leader (dissertation 6.4 and 6.4.1). */
+/** Lease reads and follower reads (dissertation 6.4 and 6.4.1). */
 import { describe, expect, test } from 'vitest';
 import type { Reply } from '../../src/engine/model.ts';
 import { raftConfig } from '../../src/engine/protocol/raft/settings.ts';
@@ -9,7 +9,7 @@ const write = (data: number) => ({ f: 'write', key: 'x', data }) as const;
 const answers = (cluster: Cluster, id: number): Reply[] =>
   cluster.replies.filter((reply) => reply.id === id).map(({ reply }) => reply);
 
-test('a round proves the reads that came before it, and a later read waits for its own (6.4)', () => {
+test('a heartbeat round confirms only the reads that arrived before it (6.4)', () => {
   const cluster = new Cluster({ size: 3 });
   cluster.elect(0);
   cluster.now = 10_000;
@@ -28,14 +28,14 @@ test('a round proves the reads that came before it, and a later read waits for i
 describe('leases (6.4.1)', () => {
   const lease = { reads: 'lease' } as const;
 
-  test('a lease is the shortest election timeout, for the slowest leader and the fastest followers', () => {
+  test('a lease lasts the minimum election timeout, reduced for worst-case clock drift', () => {
     const given = { electionTimeoutMin: 300_000, driftBound: 200_000 };
     expect(raftConfig([0], { ...lease, ...given }).lease).toBe(200_000);
     expect(raftConfig([0], { ...lease, ...given, driftBound: 0 }).lease).toBe(300_000);
     expect(raftConfig([0], given).lease).toBe(0);
   });
 
-  test('it begins when the round began, not when it was acknowledged', () => {
+  test('a lease starts when the heartbeat is sent, not when it is acknowledged', () => {
     const cluster = new Cluster({ size: 3, settings: lease });
     cluster.elect(0);
     cluster.now = 100_000;
@@ -50,7 +50,7 @@ describe('leases (6.4.1)', () => {
     expect(cluster.replies).toHaveLength(2);
   });
 
-  test('a new leader has none until an entry of its term is committed', () => {
+  test('a new leader has no lease until an entry of its term is committed', () => {
     const cluster = new Cluster({ size: 3, settings: { ...lease, preVote: false } });
     cluster.timeout(0);
     cluster.deliver(0, 1);
@@ -62,7 +62,7 @@ describe('leases (6.4.1)', () => {
   });
 
   test.each(['lives on', 'crashes and comes back'])(
-    'who acknowledged a leader and %s elects nobody before the lease is over',
+    'a follower that acknowledged a leader and %s grants no vote until the lease expires',
     (how) => {
       const cluster = new Cluster({ size: 3, settings: { ...lease, preVote: false } });
       cluster.elect(0);
@@ -86,13 +86,13 @@ describe('leases (6.4.1)', () => {
 describe('reads from followers (6.4)', () => {
   const settings = { reads: 'follower' } as const;
 
-  test('the follower answers from its own copy, once that has the leader’s read index', () => {
+  test('a follower answers locally once it has applied the leader’s read index', () => {
     const cluster = new Cluster({ size: 3, settings });
     cluster.elect(0);
     cluster.invoke(0, write(7));
     cluster.deliver(0, 1);
     cluster.deliver(0, 2);
-    cluster.deliver(2, 0); // Committed; that n1 may apply it gets lost.
+    cluster.deliver(2, 0); // The write commits; the commit notice to n1 is dropped next.
     cluster.drop(0, 1);
     const id = cluster.invoke(1, read, 1);
     cluster.deliver(1, 0, 'forward');
@@ -106,7 +106,7 @@ describe('reads from followers (6.4)', () => {
     expect(answers(cluster, id)).toMatchObject([{ seen: { data: 7 }, answeredBy: [1] }]);
   });
 
-  test('a follower of a deposed leader gets no answer from it', () => {
+  test('a read at the follower of a deposed leader waits, then fails', () => {
     const cluster = new Cluster({ size: 5, settings });
     cluster.elect(0);
     cluster.cut([0, 1], [2, 3, 4]);

@@ -51,7 +51,7 @@ test('§5.3 a follower applies an entry once it learns that it is committed', ()
   expect(cluster.value(1)).toBe(7);
 });
 
-test('§5.3 an acknowledgement leaves only once the disk has the entries', () => {
+test('§5.3 a follower acknowledges entries only after they are on disk', () => {
   const cluster = new Cluster({ size: 3 });
   cluster.elect(0);
   cluster.holdDisk(1);
@@ -62,7 +62,7 @@ test('§5.3 an acknowledgement leaves only once the disk has the entries', () =>
   expect(cluster.take(1, 0).message).toMatchObject({ refused: null, index: 2 });
 });
 
-test('10.2.1 copies leave while the disk of the leader still writes the entry, one after the other', () => {
+test('10.2.1 the leader pipelines entries to followers while its own disk write is pending', () => {
   const cluster = new Cluster({ size: 3 });
   cluster.elect(0);
   cluster.holdDisk(0);
@@ -71,7 +71,7 @@ test('10.2.1 copies leave while the disk of the leader still writes the entry, o
   expect(cluster.inFlight.map(({ to }) => to)).toEqual([1, 2, 1, 2]);
 });
 
-test('10.2.1 the copy of the leader counts only once its disk has the entry', () => {
+test('10.2.1 the leader counts toward the majority only once the entry is on its disk', () => {
   const cluster = new Cluster({ size: 3 });
   cluster.elect(0);
   cluster.cut([0, 1], [2]);
@@ -82,12 +82,12 @@ test('10.2.1 the copy of the leader counts only once its disk has the entry', ()
   expect(cluster.state(0).commitIndex).toBe(1);
   cluster.sync(0);
   expect(cluster.replies).toMatchObject([{ id, reply: { outcome: 'ok', data: 7 } }]);
-  // Nobody else would tell the follower.
+  // The fsync itself must trigger the commit notice to the follower.
   cluster.stabilize();
   expect(cluster.value(1)).toBe(7);
 });
 
-test('10.2.1 a majority of the others commits an entry that the disk of the leader does not have', () => {
+test('10.2.1 a majority of followers commits an entry that is not on the leader’s disk', () => {
   const cluster = new Cluster({ size: 3 });
   cluster.elect(0);
   cluster.holdDisk(0);
@@ -101,7 +101,7 @@ test('10.2.1 a majority of the others commits an entry that the disk of the lead
   expect([0, 1, 2].map((each) => cluster.value(each))).toEqual([7, 7, 7]);
 });
 
-test('who alone decides answers once its disk has the entry', () => {
+test('a sole voter replies only once the entry is on its disk', () => {
   const cluster = new Cluster({ size: 3, settings: { voters: [0] } });
   cluster.elect(0);
   cluster.holdDisk(0);
@@ -113,7 +113,7 @@ test('who alone decides answers once its disk has the entry', () => {
   expect([cluster.replies.length, cluster.value(0), cluster.value(1)]).toEqual([1, 7, 7]);
 });
 
-test('what a leader wrote in an earlier term does not count when its disk has it at last', () => {
+test('a late fsync from an earlier term does not advance the leader’s match index', () => {
   const cluster = new Cluster({ size: 3, settings: plain });
   cluster.elect(0);
   cluster.holdDisk(0);
@@ -140,7 +140,7 @@ test('what a leader wrote in an earlier term does not count when its disk has it
   expect(own()).toBe(before);
 });
 
-test('§5.3 a follower refuses entries that do not follow on what it has', () => {
+test('§5.3 a follower rejects entries whose previous index and term do not match its log', () => {
   const cluster = new Cluster({ size: 2, journals: [logOf(3, []), logOf(3, [1, 1])] });
   cluster.inject(0, 1, append({ prevLogIndex: 3, prevLogTerm: 1, entries: [noop(3)] }));
   expect(cluster.take(1, 0).message).toMatchObject({
@@ -163,7 +163,7 @@ test('§5.3 an entry that conflicts is deleted with all that follow it', () => {
   expect(terms(cluster, 1)).toEqual([1, 3]);
 });
 
-test('§5.3 a message that was overtaken deletes nothing', () => {
+test('§5.3 a delayed AppendEntries truncates nothing', () => {
   const cluster = new Cluster({ size: 2, journals: [logOf(3, []), logOf(3, [])] });
   const entries = [noop(3), noop(3), noop(3)];
   cluster.inject(0, 1, append({ entries }));
@@ -217,12 +217,12 @@ test('§5.3 a run of conflicting entries of one term is skipped in one step', ()
   const cluster = new Cluster({ size: 3, settings: plain, journals });
   cluster.elect(0);
   const refusals = cluster.notes.filter(({ note }) => note.kind === 'refused-entries');
-  // The second refusal answers a message that was under way before the first came back.
+  // The second rejection answers a message sent before the first rejection arrived.
   expect(refusals).toHaveLength(2);
   expect(terms(cluster, 2)).toEqual([...mine, 6]);
 });
 
-test('§5.3 a lost copy is sent again after the next heartbeat', () => {
+test('§5.3 lost entries are resent after the next heartbeat', () => {
   const cluster = new Cluster({ size: 3 });
   cluster.elect(0);
   cluster.invoke(0, write(1));
@@ -234,7 +234,7 @@ test('§5.3 a lost copy is sent again after the next heartbeat', () => {
   expect(cluster.value(1)).toBe(2);
 });
 
-test('a copy says whose request it is for, also when it is sent again; a heartbeat is for nobody', () => {
+test('AppendEntries is attributed to its client request, even when resent; a heartbeat is not', () => {
   const cluster = new Cluster({ size: 2 });
   cluster.elect(0);
   const id = cluster.invoke(0, write(7));
@@ -242,7 +242,7 @@ test('a copy says whose request it is for, also when it is sent again; a heartbe
   cluster.timeout(0, 'heartbeat');
   const heartbeat = cluster.take(0, 1).message;
   expect(serves(heartbeat)).toBe(0);
-  // The entry is missing there.
+  // The follower lacks the entry, so it rejects the heartbeat.
   cluster.inject(0, 1, heartbeat);
   const refusal = cluster.take(1, 0).message;
   cluster.inject(1, 0, refusal);
@@ -252,7 +252,7 @@ test('a copy says whose request it is for, also when it is sent again; a heartbe
   expect([refusal, cluster.take(1, 0).message].map(messageClass)).toEqual(['beat', 'answer']);
 });
 
-test('a replica’s clone goes its own way, whatever its role', () => {
+test('a cloned replica state is independent of the original in every role', () => {
   const cluster = new Cluster({ size: 5 });
   const clones: [RaftState, RaftState['role']][] = [];
   const keep = (): void => {
@@ -278,7 +278,7 @@ test('a replica’s clone goes its own way, whatever its role', () => {
   for (const [clone, role] of clones) expect(clone.role).toEqual(role);
 });
 
-test('§5.3 copies that overtake each other arrive in the end, without a storm', () => {
+test('§5.3 reordered AppendEntries converge without a flood of retransmissions', () => {
   const cluster = new Cluster({ size: 3 });
   cluster.elect(0);
   for (let i = 1; i <= 20; i++) cluster.invoke(0, write(i));
@@ -305,7 +305,7 @@ test('§5.4.2, Figure 8: an entry of an old term is not committed by counting', 
   cluster.deliver(1, 0);
   expect(cluster.state(0).role).toMatchObject({ progress: [{}, { match: 65 }, {}] });
   expect(cluster.state(0).commitIndex).toBe(0);
-  cluster.deliver(0, 1); // The rest, and the no-op of the own term, which commits them all.
+  cluster.deliver(0, 1); // The remaining entries and the leader's no-op, which commits them all.
   cluster.deliver(1, 0);
   expect(cluster.state(0).commitIndex).toBe(67);
 });
@@ -317,7 +317,7 @@ test('§8 a new leader appends a no-op of its term', () => {
   expect(cluster.state(0).commitIndex).toBe(1);
 });
 
-test('Figure 2: a crash leaves term, vote and log, and nothing else', () => {
+test('Figure 2: only term, vote and log survive a crash', () => {
   const cluster = new Cluster({ size: 3 });
   cluster.elect(0);
   cluster.invoke(0, write(7));

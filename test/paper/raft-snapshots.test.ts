@@ -1,7 +1,7 @@
 /** Log compaction: Raft §7 and Figure 13, dissertation 5. */
 import { expect, test } from 'vitest';
 import { entriesFrom } from '../../src/engine/protocol/raft/log.ts';
-import type { Entry } from '../../src/engine/protocol/raft/log.ts';
+import type { RaftEntry } from '../../src/engine/protocol/raft/log.ts';
 import type { RaftMessage } from '../../src/engine/protocol/raft/messages.ts';
 import { messageClass, serves } from '../../src/engine/protocol/raft/wire.ts';
 import { Cluster } from '../trace/raft/cluster.ts';
@@ -9,15 +9,15 @@ import { logOf } from './raft-logs.ts';
 
 const write = (data: number) => ({ f: 'write', key: 'x', data }) as const;
 const pay = { f: 'update', key: 'x', change: { kind: 'pay', amount: 100 } } as const;
-const noop = (term: number): Entry => ({ term, kind: 'no-op' });
+const noop = (term: number): RaftEntry => ({ term, kind: 'no-op' });
 
-/** Log index and term of every entry that is kept. */
-function kept(cluster: Cluster, id: number): [first: number, terms: number[]] {
+/** Returns the first retained log index and the terms of the retained entries. */
+function retained(cluster: Cluster, id: number): [first: number, terms: number[]] {
   const { log } = cluster.state(id);
   return [log.first, entriesFrom(log, log.first).map(({ term }) => term)];
 }
 
-/** A leader with `writes` entries after its first; replica 2 is cut off and has none of them. */
+/** A cluster whose leader committed `writes` writes while replica 2 was partitioned away. */
 function ahead(writes: number, snapshotAfter = 4): Cluster {
   const cluster = new Cluster({ size: 3, settings: { snapshotAfter } });
   cluster.elect(0);
@@ -36,14 +36,14 @@ function snapshotOf(index: number, term: number): RaftMessage {
   return { kind: 'install-snapshot', term: 5, round: 1, snapshot, ids: [9], serves: 0 };
 }
 
-test('§7 each server drops what its snapshot covers, and keeps a half for who is a little behind', () => {
+test('§7 compaction retains half a snapshot interval of entries for lagging followers', () => {
   const cluster = ahead(8);
-  expect(kept(cluster, 0)).toEqual([6, [1, 1, 1, 1]]);
-  expect(kept(cluster, 1)).toEqual([6, [1, 1, 1, 1]]);
+  expect(retained(cluster, 0)).toEqual([6, [1, 1, 1, 1]]);
+  expect(retained(cluster, 1)).toEqual([6, [1, 1, 1, 1]]);
   expect(cluster.value(1)).toBe(8);
 });
 
-test('§7 the leader sends a snapshot to a follower that lacks what it has dropped', () => {
+test('§7 the leader sends a snapshot to a follower that needs compacted entries', () => {
   const cluster = ahead(8);
   cluster.heal();
   cluster.timeout(0, 'heartbeat');
@@ -57,7 +57,7 @@ test('§7 the leader sends a snapshot to a follower that lacks what it has dropp
   expect(cluster.invariants.broken).toEqual([]);
 });
 
-/** The leader has just sent a snapshot to the one that was away. */
+/** A cluster whose leader has just sent a snapshot to the lagging replica 2. */
 function catchingUp() {
   const cluster = ahead(8);
   cluster.heal();
@@ -67,7 +67,7 @@ function catchingUp() {
   return cluster;
 }
 
-test('while a snapshot is on its way only heartbeats follow, from where it ends', () => {
+test('while a snapshot is in flight, the leader sends only heartbeats, from its last index', () => {
   const cluster = catchingUp();
   const { message } = cluster.take(0, 2);
   expect([messageClass(message), serves(message)]).toEqual(['copy', 0]);
@@ -100,39 +100,39 @@ test('a snapshot that is lost is sent again after the next heartbeat', () => {
   expect(cluster.value(2)).toBe(8);
 });
 
-test('Figure 13 (1) the snapshot of an old leader is not taken, and it learns the newer term', () => {
+test('Figure 13 (1) a snapshot from a stale term is rejected with the current term', () => {
   const cluster = new Cluster({ size: 2, journals: [logOf(9, []), logOf(9, [1])] });
   cluster.inject(0, 1, snapshotOf(7, 5));
-  expect(kept(cluster, 1)).toEqual([0, [0, 1]]);
-  // It may lead in that term by the time it hears this, and must not take it for an agreement.
+  expect(retained(cluster, 1)).toEqual([0, [0, 1]]);
+  // The sender may lead term 9 when this reply arrives, so it must not look like a success.
   expect(cluster.take(1, 0).message).toMatchObject({ term: 9, refused: { conflictIndex: 2 } });
 });
 
-test('Figure 13 (6) a log that has its last entry is kept, with what follows', () => {
+test('Figure 13 (6) a log that contains the snapshot’s last entry is retained', () => {
   const cluster = new Cluster({ size: 2, journals: [logOf(3, []), logOf(3, [1, 2, 3, 3])] });
   cluster.inject(0, 1, snapshotOf(2, 2));
-  expect(kept(cluster, 1)).toEqual([0, [0, 1, 2, 3, 3]]);
+  expect(retained(cluster, 1)).toEqual([0, [0, 1, 2, 3, 3]]);
   expect(cluster.state(1)).toMatchObject({ commitIndex: 2, lastApplied: 2 });
 });
 
-test('Figure 13 (7, 8) any other log is discarded, and the state is that of the snapshot', () => {
+test('Figure 13 (7, 8) a log that conflicts with the snapshot is replaced by it', () => {
   const cluster = new Cluster({ size: 2, journals: [logOf(3, []), logOf(3, [1, 1, 1, 1])] });
   cluster.inject(0, 1, snapshotOf(2, 2));
-  expect(kept(cluster, 1)).toEqual([2, [2]]);
+  expect(retained(cluster, 1)).toEqual([2, [2]]);
   expect(cluster.value(1)).toBe(42);
   expect(cluster.take(1, 0).message).toMatchObject({ index: 2, refused: null });
 });
 
-test('a snapshot that was overtaken takes nothing back', () => {
+test('a delayed older snapshot does not roll back the state', () => {
   const cluster = ahead(8);
   cluster.heal();
   const { snapshot } = snapshotOf(3, 1) as Extract<RaftMessage, { kind: 'install-snapshot' }>;
   cluster.inject(0, 1, { ...snapshotOf(3, 1), term: 1, snapshot } as RaftMessage);
   expect(cluster.value(1)).toBe(8);
-  expect(kept(cluster, 1)).toEqual([6, [1, 1, 1, 1]]);
+  expect(retained(cluster, 1)).toEqual([6, [1, 1, 1, 1]]);
 });
 
-test('entries that a snapshot covers are agreed on already: a late message cuts nothing off', () => {
+test('a delayed AppendEntries for compacted entries succeeds and truncates nothing', () => {
   const cluster = ahead(0);
   cluster.invoke(0, write(1));
   const late = cluster.take(0, 1);
@@ -143,9 +143,9 @@ test('entries that a snapshot covers are agreed on already: a late message cuts 
   cluster.timeout(0, 'heartbeat');
   cluster.stabilize();
   expect(cluster.state(1).log.first).toBeGreaterThan(2);
-  const before = kept(cluster, 1);
+  const before = retained(cluster, 1);
   cluster.inject(0, 1, late.message);
-  expect(kept(cluster, 1)).toEqual(before);
+  expect(retained(cluster, 1)).toEqual(before);
   expect(cluster.take(1, 0).message).toMatchObject({ refused: null, index: 2 });
 });
 
@@ -170,17 +170,17 @@ test('dissertation 6.3: sessions are part of the snapshot, so a retry is not app
   expect(cluster.value(2)).toBe(400);
 });
 
-test('dissertation 5.1: a crash before the disk has the snapshot leaves the log, one after it the snapshot', () => {
+test('dissertation 5.1: a restart recovers from the snapshot if it was synced, else from the log', () => {
   for (const synced of [false, true]) {
     const cluster = ahead(3);
     cluster.holdDisk(1);
     cluster.timeout(0, 'heartbeat');
     cluster.stabilize();
-    expect(kept(cluster, 1)[0]).toBe(2);
+    expect(retained(cluster, 1)[0]).toBe(2);
     if (synced) cluster.sync(1);
     cluster.crash(1);
     cluster.restart(1);
-    expect(kept(cluster, 1)[0]).toBe(synced ? 2 : 0);
+    expect(retained(cluster, 1)[0]).toBe(synced ? 2 : 0);
     expect(cluster.value(1)).toBe(synced ? 3 : 0);
     cluster.timeout(0, 'heartbeat');
     cluster.stabilize();

@@ -1,4 +1,4 @@
-/** Published numbers of leader election, on the real kernel: time to a leader, and split votes. */
+/** Checks published election results on the real kernel: time to elect, and split vote rate. */
 import { expect, test, vi } from 'vitest';
 import type { Delay } from '../../src/engine/kernel/delay.ts';
 import { Kernel } from '../../src/engine/kernel/kernel.ts';
@@ -11,7 +11,7 @@ import { createRaft } from '../../src/engine/protocol/raft/raft.ts';
 import { raftConfig } from '../../src/engine/protocol/raft/settings.ts';
 import type { RaftSettings } from '../../src/engine/protocol/raft/settings.ts';
 import { createRegisters } from '../../src/engine/protocol/state-machine/register.ts';
-import { Clients } from '../../src/engine/workload/clients.ts';
+import { SimulatedClients } from '../../src/engine/workload/clients.ts';
 
 vi.setConfig({ testTimeout: 300_000 });
 
@@ -24,7 +24,7 @@ interface Elected {
   readonly term: number;
 }
 
-/** Five servers, all timers fresh at 0; the first `down` of them crash at once. */
+/** Runs five servers until a leader is elected. All timers start at 0; the first `down` crash at once. */
 function elections(
   seed: number,
   settings: RaftSettings,
@@ -57,7 +57,7 @@ function elections(
     ],
     hosts: members.map((site) => ({ site, disk: null, clockOffset: 0 })),
     network: new FibreNetwork({ sites: SERVERS, fibres, detectionDelay: 200 * MS }),
-    clients: new Clients([]),
+    clients: new SimulatedClients([]),
     access: [],
     observers: [watcher],
     interventions: members.slice(0, down).map((host) => ({ kind: 'crash', at: 1, host })),
@@ -68,7 +68,7 @@ function elections(
   return elected;
 }
 
-test('WAN: five servers, timeouts 300-600 ms, one-way 30-40 ms: time to a leader', () => {
+test('WAN election time matches the published figures (5 servers, 300-600 ms timeouts, 30-40 ms one-way)', () => {
   const runs = 2000 * SCALE;
   const settings = { electionTimeoutMin: 300 * MS, electionTimeoutMax: 600 * MS };
   const latency: Delay = { kind: 'uniform', min: 30 * MS, max: 40 * MS };
@@ -91,14 +91,17 @@ test.each([
   [0.01, 0.00059],
   [0.1, 0.0523],
   [0.2, 0.1808],
-])('split vote: latency %f, timeouts in [1, 2], 4 of 5 servers up', (latency, published) => {
-  const runs = 2000 * SCALE;
-  const settings = { electionTimeoutMin: 1000 * MS, electionTimeoutMax: 2000 * MS };
-  const delay: Delay = { kind: 'constant', micros: latency * 1000 * MS };
-  let split = 0;
-  for (let seed = 1; seed <= runs; seed++) {
-    if (elections(seed, settings, delay, 1, 10_000 * MS)[0]?.term !== 1) split++;
-  }
-  const deviation = Math.sqrt((published * (1 - published)) / runs);
-  expect(Math.abs(split / runs - published)).toBeLessThan(4 * deviation);
-});
+])(
+  'split vote rate matches the published figure (latency %f, timeouts in [1, 2], 4 of 5 servers up)',
+  (latency, published) => {
+    const runs = 2000 * SCALE;
+    const settings = { electionTimeoutMin: 1000 * MS, electionTimeoutMax: 2000 * MS };
+    const delay: Delay = { kind: 'constant', micros: latency * 1000 * MS };
+    let split = 0;
+    for (let seed = 1; seed <= runs; seed++) {
+      if (elections(seed, settings, delay, 1, 10_000 * MS)[0]?.term !== 1) split++;
+    }
+    const deviation = Math.sqrt((published * (1 - published)) / runs);
+    expect(Math.abs(split / runs - published)).toBeLessThan(4 * deviation);
+  },
+);

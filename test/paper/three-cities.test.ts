@@ -1,15 +1,15 @@
 /**
- * What every rule costs between Mumbai, Delhi and Bengaluru, counted out by hand from the round trips:
- * 30 ms Mumbai-Delhi, 25 Mumbai-Bengaluru, 40 Delhi-Bengaluru, three copies in each, no spread, no work,
- * no disk. A level that waits for k copies takes the k-th shortest round trip; a payment reads, then
- * writes. Under Raft: to the leader and back, and the leader's fifth of nine.
+ * Latency of each mode across Mumbai, Delhi and Bengaluru, calculated from the round trips: 30 ms Mumbai-Delhi, 25
+ * Mumbai-Bengaluru, 40 Delhi-Bengaluru. Three replicas per city; no jitter, processing time or disk. A level that
+ * waits for k replicas takes the k-th shortest round trip, and a payment reads, then writes. Raft takes a round
+ * trip to the leader plus the leader's fifth shortest of nine.
  */
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/scenario/create.ts';
 import { ENGINE_REVISION } from '../../src/engine/scenario/types.ts';
 import type {
   Intervention,
-  Level,
+  ConsistencyLevelName,
   Scenario,
   ServiceSettings,
 } from '../../src/engine/scenario/types.ts';
@@ -17,22 +17,25 @@ import { ms } from '../engine/runs.ts';
 
 const CITIES = ['mumbai', 'delhi', 'bengaluru'] as const;
 type City = (typeof CITIES)[number];
-/** Milliseconds in Mumbai, Delhi and Bengaluru; null = nobody is answered there. */
+/** Latency in ms in Mumbai, Delhi and Bengaluru. Null means that no request succeeds there. */
 type Times = readonly [number | null, number | null, number | null];
 
 const ROUND_TRIPS = { 'mumbai-delhi': 30, 'mumbai-bengaluru': 25, 'delhi-bengaluru': 40 };
-const COPIES = [1, 2, 3];
-const hostsOf = (city: City): string[] => COPIES.map((copy) => `${city}-${copy}`);
+const REPLICAS = [1, 2, 3];
+const hostsOf = (city: City): string[] => REPLICAS.map((copy) => `${city}-${copy}`);
 const HOSTS = CITIES.flatMap(hostsOf);
 
-/** Micros from a customer to a copy: the least there is, and no part of what is counted. */
+/** Client-to-replica latency in µs: the minimum allowed, and subtracted from the results. */
 const ACCESS = 1;
-const TROUBLE = ms(2_000);
-/** Elections and suspicions are over by then. */
+const FAULT_AT = ms(2_000);
+/** Elections and failure detection have finished by this time. */
 const SETTLED = ms(6_000);
 const END = ms(12_000);
 
-function stage(service: Partial<ServiceSettings>, trouble: readonly Intervention[]): Scenario {
+function threeCityScenario(
+  service: Partial<ServiceSettings>,
+  faults: readonly Intervention[],
+): Scenario {
   return {
     version: 1,
     name: 'three-cities',
@@ -60,16 +63,19 @@ function stage(service: Partial<ServiceSettings>, trouble: readonly Intervention
       payMax: 20,
     },
     cuts: [],
-    timeline: [...trouble],
+    timeline: [...faults],
   };
 }
 
-const levels = (read: Level, write: Level = read): Partial<ServiceSettings> => ({
+const levels = (
+  read: ConsistencyLevelName,
+  write: ConsistencyLevelName = read,
+): Partial<ServiceSettings> => ({
   read,
   write,
   dynamo: { perRegion: 3 },
 });
-/** This city's first copy is the first to run out of patience, and so leads. */
+/** Raft settings under which the city's first replica times out first and becomes leader. */
 const ledFrom = (city: City): Partial<ServiceSettings> => ({
   mode: 'cp',
   raft: {
@@ -81,12 +87,12 @@ const ledFrom = (city: City): Partial<ServiceSettings> => ({
 
 const off = (city: City): Intervention => ({
   kind: 'cut',
-  at: TROUBLE,
+  at: FAULT_AT,
   fibres: Object.keys(ROUND_TRIPS).filter((id) => id.split('-').includes(city)),
 });
 const apart = (one: City, other: City): Intervention => ({
   kind: 'block',
-  at: TROUBLE,
+  at: FAULT_AT,
   pairs: hostsOf(one).flatMap((a) =>
     hostsOf(other).flatMap((b): [string, string][] => [
       [a, b],
@@ -104,10 +110,10 @@ interface Measured {
   readonly payment: Times;
 }
 
-/** Medians by city of all requests begun once the system has settled; null = none was answered. */
-function measured(service: Partial<ServiceSettings>, ...trouble: Intervention[]): Measured {
+/** Median latency per city of requests started after SETTLED. Null if none succeeded. */
+function measured(service: Partial<ServiceSettings>, ...faults: Intervention[]): Measured {
   const simulation = createSimulation({
-    scenario: stage(service, trouble),
+    scenario: threeCityScenario(service, faults),
     settings: [],
     seed: 1,
     interventions: [],
@@ -124,7 +130,7 @@ function measured(service: Partial<ServiceSettings>, ...trouble: Intervention[])
     );
     expect(asked.length).toBeGreaterThan(10);
     const answered = asked.filter(({ outcome }) => outcome === 'ok');
-    // Whoever is cut off hears no from the first on: a rule that answers now and then shows here.
+    // In each city either all requests succeed or none do; a mix fails the test.
     if (answered.length === 0) return null;
     expect(answered).toHaveLength(asked.length);
     const times = answered.map(({ invokedAt, finishedAt }) => finishedAt - invokedAt);
@@ -138,15 +144,15 @@ function measured(service: Partial<ServiceSettings>, ...trouble: Intervention[])
   return { check: everywhere(true), payment: everywhere(false) };
 }
 
-/** Within 0.2 ms: machines of one city are 0.1 ms apart, there and back. */
-function expectTimes(found: Times, told: Times): void {
+/** Allows 0.2 ms, because a round trip between hosts of one city takes 0.1 ms. */
+function expectTimes(found: Times, calculated: Times): void {
   const close = found.every((time, city) => {
-    const expected = told[city]!;
+    const expected = calculated[city]!;
     return time === null || expected === null
       ? time === expected
       : Math.abs(time - expected) <= 0.2;
   });
-  expect(close, `measured ${found.join(' / ')}, counted ${told.join(' / ')}`).toBe(true);
+  expect(close, `measured ${found.join(' / ')}, counted ${calculated.join(' / ')}`).toBe(true);
 }
 
 const AT_HOME: Times = [0, 0, 0];
@@ -163,7 +169,7 @@ test.each<[string, Partial<ServiceSettings>, Times, Times]>([
   ['Raft led from Mumbai', ledFrom('mumbai'), [25, 55, 50], [25, 55, 50]],
   ['Raft led from Delhi', ledFrom('delhi'), [60, 30, 70], [60, 30, 70]],
   ['Raft led from Bengaluru', ledFrom('bengaluru'), [50, 65, 25], [50, 65, 25]],
-])('%s while all is well', (_, service, check, payment) => {
+])('%s has the calculated latencies without faults', (_, service, check, payment) => {
   const found = measured(service);
   expectTimes(found.check, check);
   expectTimes(found.payment, payment);
@@ -195,7 +201,7 @@ const EVERYWHERE: Record<Failure, Times> = {
   'Mumbai and Bengaluru apart': [null, 40, null],
   'Delhi and Bengaluru apart': [30, null, null],
 };
-/** Without Mumbai either of the two others may lead next. */
+/** 'Mumbai off' is omitted: either remaining city may become leader. */
 const RAFT: Record<Exclude<Failure, 'Mumbai off'>, Times> = {
   'Delhi off': [25, null, 50],
   'Bengaluru off': [30, 60, null],
@@ -206,21 +212,21 @@ const RAFT: Record<Exclude<Failure, 'Mumbai off'>, Times> = {
 
 const failures = Object.keys(FAILURES) as Failure[];
 
-test.each(failures)('one round of each level with %s', (failure) => {
-  const trouble = FAILURES[failure];
+test.each(failures)('each consistency level has the calculated latencies with %s', (failure) => {
+  const faults = FAILURES[failure];
   for (const level of ['ONE', 'TWO', 'THREE', 'LOCAL_ONE', 'LOCAL_QUORUM'] as const) {
-    expectTimes(measured(levels(level), trouble).check, AT_HOME);
+    expectTimes(measured(levels(level), faults).check, AT_HOME);
   }
-  expectTimes(measured(levels('QUORUM'), trouble).check, QUORUM[failure]);
-  expectTimes(measured(levels('ALL'), trouble).check, EVERYWHERE[failure]);
-  const each = measured(levels('LOCAL_QUORUM', 'EACH_QUORUM'), trouble);
+  expectTimes(measured(levels('QUORUM'), faults).check, QUORUM[failure]);
+  expectTimes(measured(levels('ALL'), faults).check, EVERYWHERE[failure]);
+  const each = measured(levels('LOCAL_QUORUM', 'EACH_QUORUM'), faults);
   expectTimes(each.payment, EVERYWHERE[failure]);
 });
 
-test.each(failures)('Raft led from Mumbai with %s', (failure) => {
+test.each(failures)('Raft led from Mumbai has the calculated latencies with %s', (failure) => {
   const { check, payment } = measured(ledFrom('mumbai'), FAILURES[failure]);
-  const told =
+  const calculated =
     failure !== 'Mumbai off' ? RAFT[failure] : check[1]! < 60 ? [null, 40, 80] : [null, 80, 40];
-  expectTimes(check, told as Times);
-  expectTimes(payment, told as Times);
+  expectTimes(check, calculated as Times);
+  expectTimes(payment, calculated as Times);
 });

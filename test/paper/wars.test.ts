@@ -1,12 +1,12 @@
 /**
- * The WARS model of Bailis et al. (VLDB 2012, §4) as the few lines it is, beside the engine's clients,
- * coordinators and messages: any delays, N, R, W, and datacentres far apart must come to the same.
+ * Compares the engine with a direct Monte Carlo implementation of the WARS model (Bailis et al., VLDB 2012, §4)
+ * across delay distributions, N, R, W and distant datacentres.
  */
 import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
 import { simulateRun } from '../../src/cli/report.ts';
-import { fitOf, measured, runExperiment } from '../../src/engine/index.ts';
-import type { Experiment, Latency, Published, Scenario } from '../../src/engine/index.ts';
+import { fitOf, estimateRows, runExperiment } from '../../src/engine/index.ts';
+import type { Experiment, LatencySpec, Published, Scenario } from '../../src/engine/index.ts';
 import { sample } from '../../src/engine/kernel/delay.ts';
 import { quorumSystem } from '../../src/engine/laboratory/quorum-system.ts';
 import { loadScenario } from '../../src/engine/scenario/schema.ts';
@@ -21,7 +21,7 @@ const RUNS = process.env['PROVE'] ? 400 : 10;
 interface Model {
   readonly read: number;
   readonly write: number;
-  /** One way, in ms, between a coordinator and each copy: for who writes, and for who reads. */
+  /** One-way delay samplers in ms per replica: write, write ack, read, read response. */
   readonly legs: Readonly<Record<'w' | 'a' | 'r' | 's', (copy: number) => number>>;
   readonly copies: number;
   readonly after: readonly number[];
@@ -33,7 +33,7 @@ interface Outcome {
   readonly write: Float64Array;
 }
 
-/** Trial by trial as the paper writes it: no clock, no message, no replica. */
+/** Monte Carlo trials as the paper describes them, without the simulator. */
 function wars({ read, write, legs, copies, after }: Model): Outcome {
   const all = Array.from({ length: copies }, (_, copy) => copy);
   const fresh = after.map(() => 0);
@@ -61,10 +61,10 @@ function wars({ read, write, legs, copies, after }: Model): Outcome {
 }
 
 const dice = new Dice(2012);
-const drawn = (latency: Latency) => (): number =>
+const sampler = (latency: LatencySpec) => (): number =>
   sample(latency, dice.below(2 ** 32) / 2 ** 32) / 1000;
 
-/** What the model says, as rows that the engine is held to. */
+/** Converts the model's results into expected rows for the engine. */
 function rowsOf({ fresh, read, write }: Outcome, after: readonly number[]): Published[] {
   const common = { subject: { kind: 'leader-mean' }, tolerance: 0.02 } as const;
   const quantiles = [0.5, 0.9, 0.99].flatMap((share): Published[] =>
@@ -93,7 +93,7 @@ function rowsOf({ fresh, read, write }: Outcome, after: readonly number[]): Publ
   return [...quantiles, ...shares];
 }
 
-/** The rows in which engine and model differ by more than chance and 2 %. */
+/** Returns the rows where engine and model differ by more than sampling error plus 2 %. */
 function differing(scenario: Scenario, published: Published[]): unknown[] {
   const experiment: Experiment = {
     id: 'wars',
@@ -103,27 +103,27 @@ function differing(scenario: Scenario, published: Published[]): unknown[] {
     scenarios: { system: scenario },
   };
   const samples = Array.from({ length: RUNS }, (_, i) => runExperiment(experiment, i + 1));
-  const results = measured(experiment, samples, 4);
+  const results = estimateRows(experiment, samples, 4);
   return published.flatMap((row, i) =>
     fitOf(row, results[i]!) === 'differs' ? [[row, results[i]]] : [],
   );
 }
 
-const exponential = (mean: number): Latency => ({ kind: 'exponential', mean });
-const W: Latency = {
+const exponential = (mean: number): LatencySpec => ({ kind: 'exponential', mean });
+const W: LatencySpec = {
   kind: 'mixture',
   parts: [
     { weight: 9, of: { kind: 'pareto', scale: 3000, alpha: 3.4 } },
     { weight: 1, of: exponential(80_000) },
   ],
 };
-const A: Latency = { kind: 'uniform', min: 1000, max: 9000 };
+const A: LatencySpec = { kind: 'uniform', min: 1000, max: 9000 };
 const R = exponential(4000);
-const S: Latency = { kind: 'pareto', scale: 1500, alpha: 3.8 };
+const S: LatencySpec = { kind: 'pareto', scale: 1500, alpha: 3.8 };
 
-/** Reads that begin so many ms after a write was acknowledged. */
+/** Delays in ms between a write's acknowledgement and the following reads. */
 const AFTER = [0, 5, 40];
-const LEGS = { w: drawn(W), a: drawn(A), r: drawn(R), s: drawn(S) };
+const LEGS = { w: sampler(W), a: sampler(A), r: sampler(R), s: sampler(S) };
 
 const systemOf = (copies: number, read: number, write: number): Scenario =>
   quorumSystem({
@@ -141,41 +141,44 @@ const systemOf = (copies: number, read: number, write: number): Scenario =>
 test.each([
   [3, 2, 1],
   [5, 2, 3],
-])('N=%i R=%i W=%i, every leg with delays of its own', (copies, read, write) => {
-  const said = wars({ read, write, legs: LEGS, copies, after: AFTER });
-  expect(differing(systemOf(copies, read, write), rowsOf(said, AFTER))).toEqual([]);
-});
+])(
+  'the engine matches the WARS model at N=%i R=%i W=%i with a distinct delay per leg',
+  (copies, read, write) => {
+    const predicted = wars({ read, write, legs: LEGS, copies, after: AFTER });
+    expect(differing(systemOf(copies, read, write), rowsOf(predicted, AFTER))).toEqual([]);
+  },
+);
 
-test('a model whose acknowledgements take what answers take is told apart', () => {
+test('detects a model with the write-ack and read-response delays swapped', () => {
   const legs = { ...LEGS, a: LEGS.s, s: LEGS.a };
-  const said = wars({ read: 2, write: 1, legs, copies: 3, after: AFTER });
-  expect(differing(systemOf(3, 2, 1), rowsOf(said, AFTER))).not.toEqual([]);
+  const predicted = wars({ read: 2, write: 1, legs, copies: 3, after: AFTER });
+  expect(differing(systemOf(3, 2, 1), rowsOf(predicted, AFTER))).not.toEqual([]);
 });
 
 const file = new URL('scenarios/pbs-wan-r1-w1.json', import.meta.url);
 
-test('three cities, 75 ms more to the others, whoever asks', () => {
+test('the engine matches the WARS model across three datacentres 75 ms apart', () => {
   const scenario = loadScenario(readFileSync(file, 'utf8'));
   if (!scenario.ok) throw new Error(`${scenario.problem.kind} at ${scenario.problem.path}`);
   const { latency, classes } = scenario.value.fibres[0]!;
-  const [usual, copy] = [drawn(latency), drawn(classes!.copy!)];
+  const [usual, copy] = [sampler(latency), sampler(classes!.copy!)];
   let reader = 0;
   const far = (from: number, to: number): number => (from === to ? 0 : 75);
   const legs = {
     w: (to: number) => copy() + far(0, to),
     a: (to: number) => usual() + far(0, to),
-    // Readers in all cities, in turn; a trial asks for this leg of its first copy first.
+    // Rotate the reader's city once per trial; each trial samples this leg for replica 0 first.
     r: (to: number) => {
       if (to === 0) reader = (reader + 1) % 3;
       return usual() + far(reader, to);
     },
     s: (to: number) => usual() + far(reader, to),
   };
-  const said = wars({ read: 1, write: 1, legs, copies: 3, after: [0] });
-  expect(differing(scenario.value, rowsOf(said, [0]))).toEqual([]);
+  const predicted = wars({ read: 1, write: 1, legs, copies: 3, after: [0] });
+  expect(differing(scenario.value, rowsOf(predicted, [0]))).toEqual([]);
 });
 
-test('the command line tells the same shares and times of the same run', () => {
+test('the CLI reports the same freshness and latency as the lab for the same run', () => {
   const scenario = quorumSystem({
     name: 'told',
     copies: 3,
@@ -211,7 +214,7 @@ test('the command line tells the same shares and times of the same run', () => {
     scenarios: { system: scenario },
   };
   const sampled = runExperiment(experiment, 7);
-  const shares = measured(experiment, [sampled]).map(({ estimate }) => estimate?.value);
+  const shares = estimateRows(experiment, [sampled]).map(({ estimate }) => estimate?.value);
   expect(shares).toEqual([metrics['fresh.0'], metrics['fresh.0.within.3'], metrics['fresh.2.5']]);
   expect(shares[0]).toBeGreaterThan(0.2);
   expect(shares[0]).toBeLessThan(0.5);

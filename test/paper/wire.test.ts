@@ -1,10 +1,10 @@
-/** What the network and a host's queue do with a message, by its kind. */
+/** Per-kind message properties used by the network and host queues: cost, size, overload refusal. */
 import { expect, test } from 'vitest';
 import type { Reply, Request } from '../../src/engine/model.ts';
-import type { DynamoMessage, Version } from '../../src/engine/protocol/dynamo/types.ts';
+import type { DynamoMessage, DynamoVersion } from '../../src/engine/protocol/dynamo/types.ts';
 import { walkOf } from '../../src/engine/protocol/dynamo/ring.ts';
 import * as dynamo from '../../src/engine/protocol/dynamo/wire.ts';
-import type { Entry } from '../../src/engine/protocol/raft/log.ts';
+import type { RaftEntry } from '../../src/engine/protocol/raft/log.ts';
 import type { RaftMessage } from '../../src/engine/protocol/raft/messages.ts';
 import * as raft from '../../src/engine/protocol/raft/wire.ts';
 import { cluster, state } from '../trace/dynamo/cluster.ts';
@@ -14,7 +14,7 @@ const request: Request = { id: 5, client: 0, op: { f: 'read', key: 'x' } };
 const reply: Reply = { outcome: 'ok', answeredBy: [1] };
 const overload: Reply = { outcome: 'failed', why: 'overload', answeredBy: [] };
 
-const appendOf = (entries: readonly Entry[]): RaftMessage => ({
+const appendOf = (entries: readonly RaftEntry[]): RaftMessage => ({
   kind: 'append-entries',
   term: 1,
   prevLogIndex: 0,
@@ -34,7 +34,7 @@ function snapshot(ids: readonly number[]): RaftMessage {
   return { kind: 'install-snapshot', term: 1, round: 1, snapshot: whole, ids, serves: 0 };
 }
 
-test('Raft: heartbeats and votes wait in no queue, and only requests are refused for good', () => {
+test('Raft: heartbeats and votes bypass the host queue, and overload refuses only client requests', () => {
   const forward: RaftMessage = { kind: 'forward', request };
   const answer: RaftMessage = { kind: 'forward-reply', id: 5, reply };
   const vote: RaftMessage = { kind: 'request-vote-reply', term: 1, granted: true };
@@ -46,9 +46,9 @@ test('Raft: heartbeats and votes wait in no queue, and only requests are refused
   expect(raft.refusal(forward)).toEqual({ kind: 'forward-reply', id: 5, reply: overload });
 });
 
-test('Raft: what is sent weighs as much as its entries, or the versions of a snapshot', () => {
+test('Raft: message size grows with its entries or snapshot versions', () => {
   const entry = raft.bytes(append(1)) - raft.bytes(append(0));
-  // The least that one says: its term, and what is asked.
+  // An entry holds at least a term and a command.
   expect(entry).toBeGreaterThan(8);
   expect(raft.bytes(append(3))).toBe(raft.bytes(append(0)) + 3 * entry);
   expect(raft.bytes(snapshot([7, 8]))).toBe(raft.bytes(append(2)));
@@ -57,7 +57,7 @@ test('Raft: what is sent weighs as much as its entries, or the versions of a sna
 
 const HEARTBEAT: DynamoMessage = { kind: 'heartbeat', sentAt: 1000, echo: null, held: 0 };
 
-test('Dynamo: heartbeats wait in no queue, and only what is passed on is refused for good', () => {
+test('Dynamo: heartbeats bypass the host queue, and overload refuses only forwarded requests', () => {
   const on: DynamoMessage = { kind: 'pass-on', request };
   const back: DynamoMessage = { kind: 'pass-back', id: 5, reply };
   const ack: DynamoMessage = { kind: 'copy-ack', operation: 5 };
@@ -69,7 +69,7 @@ test('Dynamo: heartbeats wait in no queue, and only what is passed on is refused
   expect(dynamo.refusal(on)).toEqual({ kind: 'pass-back', id: 5, reply: overload });
 });
 
-const version = (key: string, vector: readonly number[]): Version => ({
+const version = (key: string, vector: readonly number[]): DynamoVersion => ({
   key,
   value: { id: 5, data: 1 },
   stamp: [1, 0],
@@ -77,12 +77,12 @@ const version = (key: string, vector: readonly number[]): Version => ({
   seen: null,
 });
 
-test('Dynamo: what is sent weighs as much as its versions, or the hashes of a tree', () => {
-  const sent = (versions: readonly Version[]): number =>
+test('Dynamo: message size grows with its versions or Merkle hashes', () => {
+  const sent = (versions: readonly DynamoVersion[]): number =>
     dynamo.bytes({ kind: 'handoff', versions });
   const empty = sent([]);
   const [one, long, known] = [version('a', []), version('abc', []), version('a', [1, 2])];
-  // The least that one says: key, value, id, stamp.
+  // A version holds at least a key, value, id and stamp.
   expect(sent([one]) - empty).toBeGreaterThan(32);
   expect(sent([long]) - sent([one])).toBe(2);
   expect(sent([known]) - sent([one])).toBe(16);
@@ -92,11 +92,11 @@ test('Dynamo: what is sent weighs as much as its versions, or the hashes of a tr
   expect(dynamo.bytes({ kind: 'merkle', depth: 1, nodes }) - empty).toBe(24);
 });
 
-test('a message carries the versions that its receiver may keep', () => {
+test('a message lists the ids of the versions that its receiver may store', () => {
   const held = version('a', []);
   expect(dynamo.carries({ kind: 'copy', owner: 0, version: held })).toEqual([5]);
   expect(dynamo.carries({ kind: 'read-reply', operation: 7, version: held })).toEqual([]);
-  const entries: Entry[] = [
+  const entries: RaftEntry[] = [
     { term: 1, kind: 'no-op' },
     { term: 1, kind: 'command', request },
     { term: 1, kind: 'no-op' },
@@ -108,7 +108,7 @@ test('a message carries the versions that its receiver may keep', () => {
   expect(raft.carries(snapshot([7, 8]))).toEqual([7, 8]);
 });
 
-test('copies for each region are kept in each region, and nowhere else', () => {
+test('perRegion places exactly that many owners in each region', () => {
   const regions = ['west', 'west', 'west', 'south', 'south', 'south'];
   const nodes = cluster(6, { regions, perRegion: 2 });
   for (const key of ['wallet', 'a', 'b', 'c']) {

@@ -1,13 +1,16 @@
-/** The pinned runs and histories break what they say, and together show every arrow of the lattice. */
+/**
+ * Checks that pinned runs and histories violate exactly their listed consistency models, and that together they
+ * separate every adjacent pair of models.
+ */
 import { expect, test } from 'vitest';
 import { imported } from '../../src/engine/checker/imported.ts';
-import { CONSISTENCY_MODELS, WEAKER, createSimulation, ladderOf, ladderOfRecorded, ladderOfRun } from '../../src/engine/index.ts';
-import type { ConsistencyModel, Ladder } from '../../src/engine/index.ts';
+import { CONSISTENCY_MODELS, WEAKER, createSimulation, modelReportOf, modelReportOfRecorded, modelReportOfRun } from '../../src/engine/index.ts';
+import type { ConsistencyModel, ModelReport } from '../../src/engine/index.ts';
 import { decodeLink, encodeLink } from '../../src/share/link.ts';
 import { litmus } from '../property/litmus.ts';
 import { PINNED_HISTORIES, PINNED_RUNS } from './ladder.ts';
 
-const brokenIn = ({ rungs }: Ladder): ConsistencyModel[] =>
+const brokenIn = ({ rungs }: ModelReport): ConsistencyModel[] =>
   CONSISTENCY_MODELS.filter((model) => rungs[model].verdict === 'violated');
 const ordered = (models: readonly ConsistencyModel[]): ConsistencyModel[] =>
   CONSISTENCY_MODELS.filter((model) => models.includes(model));
@@ -15,10 +18,10 @@ const ordered = (models: readonly ConsistencyModel[]): ConsistencyModel[] =>
 test.each(PINNED_RUNS)('$what', ({ run, broken }) => {
   const simulation = createSimulation(run);
   simulation.runUntil(simulation.scenario.duration);
-  const { rungs } = ladderOfRun(simulation);
-  expect(brokenIn({ rungs } as Ladder)).toEqual(ordered(broken));
+  const { rungs } = modelReportOfRun(simulation);
+  expect(brokenIn({ rungs } as ModelReport)).toEqual(ordered(broken));
   expect(Object.values(rungs).filter(({ verdict }) => verdict === 'unknown')).toEqual([]);
-  // The page opens it by its link.
+  // The run must also round-trip through a share link.
   const playhead = simulation.now;
   const prefixHash = simulation.prefixHash();
   const link = encodeLink({ run, playhead, prefixHash, firstContradiction: null, language: null });
@@ -26,25 +29,25 @@ test.each(PINNED_RUNS)('$what', ({ run, broken }) => {
 });
 
 test.each(PINNED_HISTORIES)('$what', ({ history, broken }) => {
-  const ladder = ladderOfRecorded(history)!;
+  const ladder = modelReportOfRecorded(history)!;
   expect(brokenIn(ladder)).toEqual(ordered(broken));
-  // Whatever is broken comes with its proof.
+  // Every violation has a proof.
   for (const model of broken) {
     const { kind, cycle } = ladder.rungs[model].proof!;
     expect(kind === 'thin-air' || cycle.length > 0).toBe(true);
   }
 });
 
-test('copies that still differ are given time until the run is over', () => {
+test('diverged replicas violate eventual consistency only once convergence is due', () => {
   const { records } = imported(litmus('A w x 1'))!;
   const copies = { due: false, converged: false, forgotten: [] };
-  const early = ladderOf(records, { copies });
+  const early = modelReportOf(records, { copies });
   expect(early.rungs.eventual).toMatchObject({ verdict: 'unknown', why: 'unsettled' });
-  const over = ladderOf(records, { copies: { ...copies, due: true } });
+  const over = modelReportOf(records, { copies: { ...copies, due: true } });
   expect(over.rungs.eventual).toMatchObject({ verdict: 'violated', basis: 'state' });
 });
 
-test('each model is held and broken, and each arrow is a difference that one of them shows', () => {
+test('the examples satisfy and violate every model, and separate each from its weaker neighbours', () => {
   const all = [...PINNED_RUNS, ...PINNED_HISTORIES].map(({ broken }) => broken);
   for (const stronger of CONSISTENCY_MODELS) {
     const breaking = all.filter((broken) => broken.includes(stronger));

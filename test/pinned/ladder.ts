@@ -1,7 +1,7 @@
 /**
- * What the ladder is shown with: runs of the built-in stages, and imported histories as small as they
- * can be. Together they hold each model and break it, and every arrow of the lattice has one that
- * breaks the stronger model and keeps the weaker.
+ * Examples for the consistency models: runs of built-in scenarios and minimal imported histories. Each model is
+ * both satisfied and violated, and for each edge of the lattice some example violates the stronger model but
+ * satisfies the weaker.
  */
 import { ENGINE_REVISION } from '../../src/engine/index.ts';
 import type { ConsistencyModel, Intervention, RecordedHistory, Run } from '../../src/engine/index.ts';
@@ -9,7 +9,7 @@ import { ISLAND, check, ms, pay } from '../engine/runs.ts';
 import { litmus } from '../property/litmus.ts';
 
 export interface Pinned {
-  /** What happens, in plain words. */
+  /** Description, used as the test title. */
   readonly what: string;
   readonly broken: readonly ConsistencyModel[];
 }

@@ -1,15 +1,15 @@
-/** The links of src/ui/panels/tunable/pinned.ts are the pinned runs, just before each shows what it is for. */
+/** Checks that the links in src/ui/panels/tunable/pinned.ts open the pinned runs just before their violation. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/scenario/create.ts';
 import { parseRun } from '../../src/engine/scenario/schema.ts';
-import { UNSAID, decodeLink, encodeLink } from '../../src/share/link.ts';
+import { LINK_DEFAULTS, decodeLink, encodeLink } from '../../src/share/link.ts';
 import { HALF_DONE_WRITE, HALF_DONE_WRITE_AT, HALF_DONE_WRITE_NAME } from '../../src/ui/panels/tunable/pinned.ts';
 
-/** Whoever follows it watches it break, and does not wait for it: micros. */
+/** The violation must occur within this many µs of the link's playhead. */
 const SOON = 250_000;
 
-test('half-done write: the same run, verified, whole as it opens and contradicted soon after', () => {
+test('the half-done-write link opens the pinned run shortly before its first violation', () => {
   const text = readFileSync(new URL('half-done-write.json', import.meta.url), 'utf8');
   const run = parseRun(JSON.parse(text));
   if (!run.ok) throw new Error(`${run.problem.kind} at ${run.problem.path}`);
@@ -19,7 +19,7 @@ test('half-done write: the same run, verified, whole as it opens and contradicte
   expect(simulation.measures().violations).toEqual([]);
   expect(simulation.history).toEqual([]);
   const link = {
-    ...UNSAID,
+    ...LINK_DEFAULTS,
     run: run.value,
     playhead: HALF_DONE_WRITE_AT,
     prefixHash: simulation.prefixHash(),

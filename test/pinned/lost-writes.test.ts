@@ -1,7 +1,6 @@
 /**
- * Lost writes of busy runs. The numbers were found by judging every suspect anew after every step;
- * the measure judges one again only when something that bears on it has changed, and must find the
- * same ones at the same instants.
+ * Pins the lost writes of busy runs. The expected numbers come from rechecking every candidate after every step;
+ * the incremental measure must find the same writes at the same times.
  */
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
@@ -20,7 +19,7 @@ function lost(run: Pick<Run, 'scenario' | 'mode' | 'interventions'>) {
   return { ...counts, sum: found.reduce((sum, { at, version }) => sum + at + version, 0) };
 }
 
-test('a copy is down for so long that no more notes are kept for it', () => {
+test('pins the lost writes when a replica is down for longer than the hint window', () => {
   const host = 'vashi';
   const interventions = [
     { kind: 'crash', at: 12_000_000, host },
@@ -30,7 +29,7 @@ test('a copy is down for so long that no more notes are kept for it', () => {
 'concurrent-lww': 114, sum: 14_716_622_456 });
 });
 
-test('a city is cut off, one of its machines down, a clock ahead', () => {
+test('pins the lost writes under a partition, a crash and clock skew', () => {
   const host = 'delhi-2';
   const interventions = [
     { kind: 'skew', at: 9_000_000, host: 'mumbai-1', offset: 400_000 },

@@ -1,6 +1,6 @@
 /**
- * R + W > N is not linearizable by itself: two pinned runs with three copies, reads of 2 and writes
- * of 2, strict quorums, asynchronous read repair. Each file is a saved run: `simulate` opens it too.
+ * R + W > N does not imply linearizability: two pinned runs with N=3, R=2, W=2, strict quorums and asynchronous
+ * read repair. Each JSON file is a saved run that `simulate` can open.
  */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
@@ -9,7 +9,7 @@ import { createSimulation } from '../../src/engine/scenario/create.ts';
 import { parseRun } from '../../src/engine/scenario/schema.ts';
 import type { Simulation } from '../../src/engine/scenario/simulation.ts';
 import type { Run, Scenario } from '../../src/engine/scenario/types.ts';
-import { saidOf } from '../ui/runs.ts';
+import { violationProofs } from '../ui/runs.ts';
 
 function saved(name: string): Run {
   const text = readFileSync(new URL(`${name}.json`, import.meta.url), 'utf8');
@@ -24,8 +24,8 @@ function simulated(run: Run): Simulation {
   return simulation;
 }
 
-/** Who asked, and what came of it. */
-function told({ history, scenario }: Simulation): unknown[][] {
+/** Returns [client, outcome, value read] for each operation. */
+function outcomes({ history, scenario }: Simulation): unknown[][] {
   return history.map(({ client, outcome, seen }: OperationRecord) => [
     scenario.clients[client]!.id,
     outcome,
@@ -38,20 +38,20 @@ const setting = (path: string, value: string): Run['settings'] => [{ path, value
 describe.each(['half-done-write', 'unknown-write-surfaces'])('%s', (name) => {
   const run = saved(name);
 
-  test('has read and write sets that always share a copy', () => {
+  test('uses strict quorums with R + W > N', () => {
     const { services } = run.scenario as Scenario;
     const { mode, read, write, quorum, readRepair, hosts } = services['main']!;
     expect([mode, quorum, readRepair]).toEqual(['tunable', 'strict', 'async']);
     expect(Number(read) + Number(write)).toBeGreaterThan(hosts.length);
   });
 
-  test('is violated all the same: the new balance was seen, and later the old one', () => {
+  test('violates linearizability: a read of the new balance precedes a read of the old', () => {
     const { verdict, violations } = simulated(run).measures();
     expect(verdict).toBe('violated');
     expect(violations.map(({ kind }) => kind)).toEqual(['backwards']);
   });
 
-  test('is one story when a read repairs before it answers, and under Raft', () => {
+  test('is linearizable with blocking read repair, and under Raft', () => {
     const repaired = { ...run, settings: setting('services.main.readRepair', 'blocking') };
     expect(simulated(repaired).measures().verdict).toBe('ok');
     const agreed = { ...run, settings: setting('services.main.mode', 'cp') };
@@ -59,9 +59,9 @@ describe.each(['half-done-write', 'unknown-write-surfaces'])('%s', (name) => {
   });
 });
 
-test('half-done write: both checks lie inside the payment, and nothing was ever cut', () => {
+test('half-done write: both reads overlap the payment, and the cause is lag, not a partition', () => {
   const simulation = simulated(saved('half-done-write'));
-  expect(told(simulation)).toEqual([
+  expect(outcomes(simulation)).toEqual([
     ['meera', 'ok', 600],
     ['till-vashi', 'ok', 500],
     ['till-bkc', 'ok', 600],
@@ -74,9 +74,9 @@ test('half-done write: both checks lie inside the payment, and nothing was ever 
   expect(simulation.measures().violations[0]!.cause.kind).toBe('lag');
 });
 
-test('unknown write: it timed out, was not there, is there after the repair, and is gone again', () => {
+test('unknown write: a timed-out write is invisible, then visible, then invisible again', () => {
   const simulation = simulated(saved('unknown-write-surfaces'));
-  expect(told(simulation)).toEqual([
+  expect(outcomes(simulation)).toEqual([
     ['meera', 'unknown', undefined],
     ['till-nariman-point', 'ok', 600],
     ['till-vashi', 'ok', 500],
@@ -85,19 +85,19 @@ test('unknown write: it timed out, was not there, is there after the repair, and
   expect(simulation.history[0]!.why).toBe('timed-out');
 });
 
-describe('what the page says of it', () => {
-  const said = (name: string) => saidOf(simulated(saved(name)))[0];
+describe('violation text', () => {
+  const explanationOf = (name: string) => violationProofs(simulated(saved(name)))[0];
 
-  test('two people: who saw the new balance, and who later the older one', () => {
-    expect(said('half-done-write')).toMatchObject({
+  test('names the client that read the new balance and the one that later read the old', () => {
+    expect(explanationOf('half-done-write')).toMatchObject({
       headline: 'Vashi’s till saw ₹500, later BKC’s till saw the older ₹600.',
       cause: 'Replication lag, not a partition: the message about Meera’s ₹100 had not yet reached the replica in BKC, which answered BKC’s till without it.',
       fine: 'It would have been fine, had BKC’s till been told ₹500.',
     });
   });
 
-  test('the balance that was shown, though the payment that made it was never confirmed', () => {
-    expect(said('unknown-write-surfaces')).toMatchObject({
+  test('explains a read of a balance whose payment was never acknowledged', () => {
+    expect(explanationOf('unknown-write-surfaces')).toMatchObject({
       headline: 'Vashi’s till saw ₹500, later Nariman Point’s till saw the older ₹600.',
       cause:
         'The message about Meera’s ₹100 was lost in the cut harbour cable, so the replica in Nariman Point answered Nariman Point’s till without it.',

@@ -5,10 +5,10 @@ import { FIRST_STAMP, compareStamps, compareVersions } from '../../src/engine/ca
 import type { Stamp } from '../../src/engine/causality/stamp.ts';
 import {
   NO_HISTORY,
-  advance,
+  advanceVector,
   compare,
   dominates,
-  join,
+  joinVectors,
 } from '../../src/engine/causality/version-vector.ts';
 import type { VersionVector } from '../../src/engine/causality/version-vector.ts';
 
@@ -16,13 +16,13 @@ const vector: fc.Arbitrary<VersionVector> = fc.array(fc.nat(3), { maxLength: 4 }
 const stamp: fc.Arbitrary<Stamp> = fc.tuple(fc.nat(3), fc.nat(3));
 const same = (a: VersionVector, b: VersionVector): boolean => compare(a, b) === 'equal';
 
-test('join is idempotent, commutative, associative, and starts from nothing', () => {
+test('join is idempotent, commutative and associative, with the empty vector as identity', () => {
   fc.assert(
     fc.property(vector, vector, vector, (a, b, c) => {
-      expect(same(join(a, a), a)).toBe(true);
-      expect(same(join(a, b), join(b, a))).toBe(true);
-      expect(same(join(join(a, b), c), join(a, join(b, c)))).toBe(true);
-      expect(same(join(a, NO_HISTORY), a)).toBe(true);
+      expect(same(joinVectors(a, a), a)).toBe(true);
+      expect(same(joinVectors(a, b), joinVectors(b, a))).toBe(true);
+      expect(same(joinVectors(joinVectors(a, b), c), joinVectors(a, joinVectors(b, c)))).toBe(true);
+      expect(same(joinVectors(a, NO_HISTORY), a)).toBe(true);
     }),
   );
 });
@@ -30,7 +30,7 @@ test('join is idempotent, commutative, associative, and starts from nothing', ()
 test('join is the least vector that dominates both', () => {
   fc.assert(
     fc.property(vector, vector, vector, (a, b, upper) => {
-      const joined = join(a, b);
+      const joined = joinVectors(a, b);
       expect(dominates(joined, a) && dominates(joined, b)).toBe(true);
       if (dominates(upper, a) && dominates(upper, b)) expect(dominates(upper, joined)).toBe(true);
     }),
@@ -47,7 +47,7 @@ test('dominates is a partial order', () => {
   );
 });
 
-test('compare answers the same question from both ends', () => {
+test('swapping the arguments of compare mirrors its result', () => {
   const mirrored = { equal: 'equal', before: 'after', after: 'before', concurrent: 'concurrent' };
   fc.assert(
     fc.property(vector, vector, (a, b) => {
@@ -56,18 +56,18 @@ test('compare answers the same question from both ends', () => {
   );
 });
 
-test('a new event descends from what it was made of, and from nothing that is concurrent', () => {
+test('an advanced vector follows its source and is concurrent with another replica’s advance', () => {
   fc.assert(
     fc.property(vector, fc.nat(3), (from, replica) => {
-      const next = advance(from, replica, (from[replica] ?? 0) + 1);
+      const next = advanceVector(from, replica, (from[replica] ?? 0) + 1);
       expect(compare(next, from)).toBe('after');
-      const other = advance(from, replica + 1, (from[replica + 1] ?? 0) + 1);
+      const other = advanceVector(from, replica + 1, (from[replica + 1] ?? 0) + 1);
       expect(compare(next, other)).toBe('concurrent');
     }),
   );
 });
 
-test('stamps are totally ordered, above the first one', () => {
+test('stamps are totally ordered, and all are greater than FIRST_STAMP', () => {
   fc.assert(
     fc.property(stamp, stamp, stamp, (a, b, c) => {
       expect(Math.sign(compareStamps(a, b))).toBe(-Math.sign(compareStamps(b, a)) + 0);
@@ -80,7 +80,7 @@ test('stamps are totally ordered, above the first one', () => {
   );
 });
 
-test('of two versions the later stamp wins, and the greater id where the stamps are one', () => {
+test('versions are ordered by stamp, with ties broken by id', () => {
   const dated = (time: number, id: number) => ({ stamp: [time, 0], value: { id } }) as const;
   expect(compareVersions(dated(2, 1), dated(1, 9))).toBeGreaterThan(0);
   expect(compareVersions(dated(1, 9), dated(1, 8))).toBeGreaterThan(0);

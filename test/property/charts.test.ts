@@ -1,12 +1,17 @@
-/** What the charts draw, against a recount of the run: columns, faults as bands, messages, copies. */
+/** Checks chart data (columns, fault bands, message rates, replica lag) against a recount of the run. */
 import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { createSimulation, ENGINE_REVISION } from '../../src/engine/index.ts';
 import type { Intervention, Mode, Run } from '../../src/engine/index.ts';
 import { bandsOf } from '../../src/ui/panels/charts/bands.ts';
 import { closedByColumn, columnAt, columnsOf } from '../../src/ui/panels/charts/buckets.ts';
-import { heightsOf, lanesOf, plotOf, spread } from '../../src/ui/panels/charts/plot.ts';
-import { apartOf, latencyOf, messagesOf, stripsOf } from '../../src/ui/panels/charts/series.ts';
+import { heightsOf, faultStripRows, plotOf, spread } from '../../src/ui/panels/charts/plot.ts';
+import {
+  divergenceSeries,
+  latencySeries,
+  messagesOf,
+  stripsOf,
+} from '../../src/ui/panels/charts/series.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
@@ -18,7 +23,7 @@ function crowd(mode: Mode, interventions: Intervention[] = []): Run {
   return { scenario: 'mumbai-island-cut', mode, ...more };
 }
 
-test('columns are whole seconds, few, and every moment lies in one', () => {
+test('at most 60 columns, each a power of two seconds wide, cover all elapsed time', () => {
   fc.assert(
     fc.property(fc.nat(10_000 * SECOND), fc.nat(10_000 * SECOND), (now, other) => {
       const columns = columnsOf(now);
@@ -37,66 +42,69 @@ test('columns are whole seconds, few, and every moment lies in one', () => {
   );
 });
 
-test.each(['cp', 'ap', 'tunable'] as const)('%s: the charts are a recount of the run', (mode) => {
-  const simulation = createSimulation(crowd(mode));
-  for (const now of [0.4, 7.3, 19.9, 34, 61.7, 75].map((seconds) => seconds * SECOND)) {
-    simulation.runUntil(now);
-    const { operations, meters } = takeSlice(simulation, simulation.run);
-    const columns = columnsOf(now);
-    const closed = operations.filter(({ outcome }) => outcome !== null);
-    const byColumn = closedByColumn(columns, operations);
-    expect(byColumn.flat().length).toBe(closed.length);
+test.each(['cp', 'ap', 'tunable'] as const)(
+  '%s: chart data matches a recount of the run',
+  (mode) => {
+    const simulation = createSimulation(crowd(mode));
+    for (const now of [0.4, 7.3, 19.9, 34, 61.7, 75].map((seconds) => seconds * SECOND)) {
+      simulation.runUntil(now);
+      const { operations, meters } = takeSlice(simulation, simulation.run);
+      const columns = columnsOf(now);
+      const closed = operations.filter(({ outcome }) => outcome !== null);
+      const byColumn = closedByColumn(columns, operations);
+      expect(byColumn.flat().length).toBe(closed.length);
 
-    const rows = simulation.scenario.clients.map(({ id }, client) => ({
-      id,
-      name: id,
-      operations: operations.filter((one) => one.client === client),
-    }));
-    const sum = (values: readonly number[]): number => values.reduce((all, n) => all + n, 0);
-    const strips = stripsOf(columns, rows);
-    expect(sum(strips.flatMap((strip) => strip.closed))).toBe(closed.length);
-    expect(sum(strips.flatMap((strip) => strip.answered))).toBe(meters.traffic.answered);
+      const rows = simulation.scenario.clients.map(({ id }, client) => ({
+        id,
+        name: id,
+        operations: operations.filter((one) => one.client === client),
+      }));
+      const sum = (values: readonly number[]): number => values.reduce((all, n) => all + n, 0);
+      const strips = stripsOf(columns, rows);
+      expect(sum(strips.flatMap((strip) => strip.closed))).toBe(closed.length);
+      expect(sum(strips.flatMap((strip) => strip.answered))).toBe(meters.traffic.answered);
 
-    const { half, most } = latencyOf(columns, operations);
-    byColumn.forEach((found, column) => {
-      const took = found
-        .filter(({ outcome }) => outcome === 'ok')
-        .map((one) => one.finishedAt - one.invokedAt);
-      if (took.length === 0) expect([half[column], most[column]]).toEqual([null, null]);
-      else {
-        expect(took).toContain(half[column]);
-        expect(took.filter((each) => each <= half[column]!).length * 2).toBeGreaterThanOrEqual(
-          took.length,
-        );
-        expect(most[column]).toBeLessThanOrEqual(Math.max(...took));
-      }
-    });
+      const { half, most } = latencySeries(columns, operations);
+      byColumn.forEach((found, column) => {
+        const took = found
+          .filter(({ outcome }) => outcome === 'ok')
+          .map((one) => one.finishedAt - one.invokedAt);
+        if (took.length === 0) expect([half[column], most[column]]).toEqual([null, null]);
+        else {
+          expect(took).toContain(half[column]);
+          expect(took.filter((each) => each <= half[column]!).length * 2).toBeGreaterThanOrEqual(
+            took.length,
+          );
+          expect(most[column]).toBeLessThanOrEqual(Math.max(...took));
+        }
+      });
 
-    const { sent, died } = messagesOf(columns, meters.samples);
-    // All whole columns, weighed by their length, are all messages up to the end of the last.
-    const whole = Math.floor(now / columns.step);
-    const until = createSimulation(crowd(mode));
-    until.runUntil(whole * columns.step);
-    const seconds = columns.step / SECOND;
-    const total = (rates: readonly (number | null)[]): number =>
-      Math.round(sum(rates.slice(0, whole).map((rate) => rate ?? 0)) * seconds);
-    const { messages } = until;
-    // What is sent at time 0 belongs to the first column.
-    expect([total(sent), total(died)]).toEqual(
-      whole === 0 ? [0, 0] : [messages.sent, messages.lost],
-    );
+      const { sent, died } = messagesOf(columns, meters.samples);
+      // The rates of complete columns, times their duration, must sum to the message totals.
+      const whole = Math.floor(now / columns.step);
+      const until = createSimulation(crowd(mode));
+      until.runUntil(whole * columns.step);
+      const seconds = columns.step / SECOND;
+      const total = (rates: readonly (number | null)[]): number =>
+        Math.round(sum(rates.slice(0, whole).map((rate) => rate ?? 0)) * seconds);
+      const { messages } = until;
+      // Messages sent at time 0 belong to the first column.
+      expect([total(sent), total(died)]).toEqual(
+        whole === 0 ? [0, 0] : [messages.sent, messages.lost],
+      );
 
-    const { behind } = apartOf(columns, meters.samples);
-    expect(Math.max(0, ...behind.map((each) => each ?? 0))).toBe(
-      Math.max(0, ...meters.samples.list.map((sample) => sample.behind)),
-    );
-  }
-});
+      const { behind } = divergenceSeries(columns, meters.samples);
+      expect(Math.max(0, ...behind.map((each) => each ?? 0))).toBe(
+        Math.max(0, ...meters.samples.list.map((sample) => sample.behind)),
+      );
+    }
+  },
+);
 
 const hosts = ['nariman-point', 'worli', 'bkc', 'andheri', 'vashi'];
 const fibres = ['mahim-causeway', 'dadar-sion-rail', 'harbour', 'airoli'];
 
-test('a band is drawn at a moment exactly when the run says that something is broken then', () => {
+test('a fault band is open exactly while a fault of its kind is active', () => {
   const moment = fc.integer({ min: 1, max: 9 * SECOND });
   const act: fc.Arbitrary<Intervention> = fc.oneof(
     fc.record({
@@ -151,7 +159,7 @@ test('a band is drawn at a moment exactly when the run says that something is br
   );
 });
 
-test('a paused copy that crashes ends its pause, and a clock set back to its own is not off', () => {
+test('a crash ends a pause band, and restoring a host’s configured clock offset ends a skew band', () => {
   const simulation = createSimulation({ ...crowd('ap'), scenario: 'mumbai' });
   const scenario = {
     ...simulation.scenario,
@@ -175,7 +183,7 @@ test('a paused copy that crashes ends its pause, and a clock set back to its own
   ]);
 });
 
-test('everything stands inside the chart, and no two labels touch', () => {
+test('ticks and bars stay within the plot, and labels do not overlap', () => {
   fc.assert(
     fc.property(
       fc.integer({ min: 300, max: 1400 }),
@@ -201,14 +209,14 @@ test('everything stands inside the chart, and no two labels touch', () => {
           if (i > 0) expect(y - placed[i - 1]!).toBeGreaterThanOrEqual(14.999);
         });
         const bands = bandsOf(
-          createStage,
+          mumbaiScenario,
           {
             ...crowd('ap', [{ kind: 'cut', at: 1, fibres: ['harbour'] }]),
             scenario: 'mumbai',
           },
           now,
         );
-        for (const { bars } of lanesOf(plot, bands, () => 'cut')) {
+        for (const { bars } of faultStripRows(plot, bands, () => 'cut')) {
           for (const { x, width: wide } of bars) {
             expect(x).toBeGreaterThanOrEqual(plot.left);
             expect(x + wide).toBeLessThanOrEqual(plot.right + 3);
@@ -219,4 +227,4 @@ test('everything stands inside the chart, and no two labels touch', () => {
   );
 });
 
-const createStage = createSimulation({ ...crowd('ap'), scenario: 'mumbai' }).scenario;
+const mumbaiScenario = createSimulation({ ...crowd('ap'), scenario: 'mumbai' }).scenario;

@@ -5,7 +5,7 @@ import type { Violation } from '../../src/engine/checker/verdict.ts';
 import type { HistoryEvent } from '../../src/engine/history/history.ts';
 import { firstBad, historyFrom, linearizable } from './checker-oracle.ts';
 
-// The work is bounded by the number of runs, not by the clock of a busy machine.
+// Generous timeout: the run count bounds the work, and a busy machine must not fail the test.
 vi.setConfig({ testTimeout: 60_000 });
 
 function flaggedAt(events: readonly HistoryEvent[]): number {
@@ -19,7 +19,7 @@ test.each([
   { processes: 4, operations: 12, lies: 4 },
   { processes: 2, operations: 28, lies: 2 },
   { processes: 6, operations: 24, lies: 1 },
-])('and with %o', (shape) => {
+])('flags the same first non-linearizable prefix as the oracle, with %o', (shape) => {
   fc.assert(
     fc.property(fc.array(fc.nat(1_000_000), { minLength: 100, maxLength: 280 }), (ns) => {
       const events = historyFrom(ns, shape);
@@ -29,12 +29,11 @@ test.each([
   );
 });
 
-// A witness names every update of a chain only while the checker remembers it: few operations, or none
-// that chain.
+// A witness lists a whole update chain only while the checker retains it, so use few operations or no updates.
 test.each([
   { operations: 3, lies: 20 },
   { operations: 12, lies: 10, kinds: ['read', 'write', 'read'] as const },
-])('the witness alone is illegal, with %o', (shape) => {
+])('the witness is non-linearizable by itself, with %o', (shape) => {
   let found = 0;
   fc.assert(
     fc.property(numbers, (ns) => {
@@ -57,12 +56,12 @@ test.each([
   expect(found).toBeGreaterThan(300);
 });
 
-test('a clone and its original go their own ways', () => {
+test('a cloned checker and its original evolve independently', () => {
   const verdicts = (checker: RegisterChecker, events: readonly HistoryEvent[]) =>
     events.map((event) => checker.push(event));
   fc.assert(
     fc.property(numbers, numbers, fc.nat(100), (ns, other, share) => {
-      // Two histories with a common beginning: the clone lives the second one to its end first.
+      // Two histories share a prefix. The clone consumes the second before the original continues.
       const events = historyFrom(ns);
       const common = ns.slice(0, Math.floor((ns.length * share) / 100));
       const branch = historyFrom([...common, ...other]);
@@ -81,7 +80,7 @@ test('a clone and its original go their own ways', () => {
   );
 });
 
-test('memory follows the concurrency, not the length', () => {
+test('checker memory is bounded by concurrency, not history length', () => {
   const checker = new RegisterChecker();
   let largest = 0;
   for (let id = 1; id <= 5_000; id++) {
@@ -101,8 +100,8 @@ test('memory follows the concurrency, not the length', () => {
   expect(largest).toBeLessThan(20);
 });
 
-/** One register told operation by operation; completions tell the kind of violation, if any. */
-class Told {
+/** Feeds operations on one register to a checker. Completions return the violation kind, if any. */
+class CheckerDriver {
   last: Violation | null = null;
   private readonly checker = new RegisterChecker();
   private index = 0;
@@ -118,15 +117,15 @@ class Told {
     return this.last?.kind;
   }
 
-  /** A cas whose answer never came: whether it took effect, others show. */
+  /** Adds a CAS with an unknown outcome. */
   unanswered(operation: number, expected: number): void {
     const made = { version: operation, seen: expected };
     this.checker.push({ ...this.base(operation, 'cas'), ...made, type: 'invoke' });
     this.checker.push({ ...this.base(operation, 'cas'), type: 'info' });
   }
 
-  /** A whole operation at once: a read of `version`, or an update that saw it. */
-  tell(operation: number, f: 'read' | 'update', version: number): string | undefined {
+  /** Invokes and completes a read of `version`, or an update that read it. */
+  run(operation: number, f: 'read' | 'update', version: number): string | undefined {
     this.invoke(operation, f);
     return this.ok(operation, f, version);
   }
@@ -137,60 +136,60 @@ class Told {
   }
 }
 
-test('after a violation the check goes on with an unknown initial value', () => {
-  const told = new Told();
-  expect(told.tell(1, 'update', 0)).toBeUndefined();
-  expect(told.tell(2, 'update', 0)).toBe('fork');
-  // Either side may be what the register holds now; the first one seen settles it.
-  expect(told.tell(3, 'read', 2)).toBeUndefined();
-  expect(told.tell(4, 'update', 2)).toBeUndefined();
-  expect(told.tell(5, 'read', 4)).toBeUndefined();
-  expect(told.tell(6, 'read', 1)).toBe('order');
-  expect(told.tell(7, 'read', 1)).toBeUndefined();
-  expect(told.tell(8, 'read', 4)).toBe('order');
-  expect(told.tell(9, 'read', 99)).toBe('thin-air');
+test('after a violation, checking resumes with an unknown initial value', () => {
+  const told = new CheckerDriver();
+  expect(told.run(1, 'update', 0)).toBeUndefined();
+  expect(told.run(2, 'update', 0)).toBe('fork');
+  // The register may now hold either branch of the fork; the first read decides which.
+  expect(told.run(3, 'read', 2)).toBeUndefined();
+  expect(told.run(4, 'update', 2)).toBeUndefined();
+  expect(told.run(5, 'read', 4)).toBeUndefined();
+  expect(told.run(6, 'read', 1)).toBe('order');
+  expect(told.run(7, 'read', 1)).toBeUndefined();
+  expect(told.run(8, 'read', 4)).toBe('order');
+  expect(told.run(9, 'read', 99)).toBe('thin-air');
 });
 
-test('what was open at a violation may still return what came before it, and settles nothing', () => {
-  const told = new Told();
+test('an operation pending at a violation may return an earlier version without fixing the new state', () => {
+  const told = new CheckerDriver();
   told.invoke(10, 'read');
   told.invoke(11, 'update');
-  expect(told.tell(1, 'update', 0)).toBeUndefined();
-  expect(told.tell(2, 'update', 0)).toBe('fork');
+  expect(told.run(1, 'update', 0)).toBeUndefined();
+  expect(told.run(2, 'update', 0)).toBe('fork');
   expect(told.ok(10, 'read', 1)).toBeUndefined();
-  expect(told.tell(3, 'read', 2)).toBeUndefined();
-  // The payment that was open all along may have followed either side.
+  expect(told.run(3, 'read', 2)).toBeUndefined();
+  // The update that was pending throughout may follow either branch.
   expect(told.ok(11, 'update', 1)).toBeUndefined();
-  expect(told.tell(4, 'read', 11)).toBeUndefined();
-  expect(told.tell(5, 'read', 2)).toBe('stale');
+  expect(told.run(4, 'read', 11)).toBeUndefined();
+  expect(told.run(5, 'read', 2)).toBe('stale');
 });
 
-test('what was replaced long ago is still refused, though its evidence is gone', () => {
-  const told = new Told();
-  // Ids of one client, as a run gives them.
-  for (let id = 1; id <= 3000; id++) expect(told.tell(id, 'update', id - 1)).toBeUndefined();
-  expect(told.tell(5000, 'read', 7)).toBe('stale');
-  // Forgotten by the epoch that just ended, it may be what the register held when this one began.
-  expect(told.tell(5001, 'read', 8)).toBeUndefined();
-  expect(told.tell(5002, 'read', 9)).toBe('order');
-  expect(told.tell(5003, 'read', 4999)).toBe('thin-air');
+test('rejects a read of a long-overwritten version after its evidence is discarded', () => {
+  const told = new CheckerDriver();
+  // Consecutive ids, as a run assigns them to one client.
+  for (let id = 1; id <= 3000; id++) expect(told.run(id, 'update', id - 1)).toBeUndefined();
+  expect(told.run(5000, 'read', 7)).toBe('stale');
+  // The previous epoch discarded version 8, so it may be the new epoch's initial value.
+  expect(told.run(5001, 'read', 8)).toBeUndefined();
+  expect(told.run(5002, 'read', 9)).toBe('order');
+  expect(told.run(5003, 'read', 4999)).toBe('thin-air');
 });
 
 test.each([5, 200, 500])(
-  'what was replaced %i versions ago is stale, not out of thin air',
+  'a read of a value overwritten %i versions ago is stale, not thin-air',
   (ago) => {
-    const told = new Told();
-    for (let id = 1; id <= 1000; id++) expect(told.tell(id, 'update', id - 1)).toBeUndefined();
-    expect(told.tell(5000, 'read', 1000 - ago)).toBe('stale');
+    const told = new CheckerDriver();
+    for (let id = 1; id <= 1000; id++) expect(told.run(id, 'update', id - 1)).toBeUndefined();
+    expect(told.run(5000, 'read', 1000 - ago)).toBe('stale');
   },
 );
 
-test('a proof names each update that ties what it contradicts together', () => {
-  const told = new Told();
+test('a witness includes every update in the chain between the conflicting versions', () => {
+  const told = new CheckerDriver();
   for (const id of [2, 3, 9]) told.invoke(id, 'update');
-  told.tell(1, 'update', 0);
-  // Somebody saw 9 while 1 had been made and 4 had not been asked for.
-  told.tell(10, 'read', 9);
+  told.run(1, 'update', 0);
+  // Version 9 is read after update 1 completed and before update 4 is invoked.
+  told.run(10, 'read', 9);
   told.ok(2, 'update', 1);
   told.ok(3, 'update', 2);
   told.invoke(4, 'update');
@@ -201,19 +200,22 @@ test('a proof names each update that ties what it contradicts together', () => {
 test.each([
   ['read', true, [1, 2, 3]],
   ['followed', false, [1, 3, 4]],
-])('the proof of a fork from a forgotten version names who %s its other side', (_, read, proof) => {
-  const told = new Told();
-  told.unanswered(1, 0);
-  if (read) told.tell(2, 'read', 1);
-  told.tell(4, 'update', 1);
-  told.invoke(3, 'update');
-  // With four versions to keep, the checker drops the first two.
-  told.tell(5, 'read', 4);
-  expect(told.ok(3, 'update', 0)).toBe('fork');
-  expect(told.last!.operations).toEqual(proof);
-});
+])(
+  'the witness of a fork from a discarded version includes the operation that %s the other branch',
+  (_, read, proof) => {
+    const told = new CheckerDriver();
+    told.unanswered(1, 0);
+    if (read) told.run(2, 'read', 1);
+    told.run(4, 'update', 1);
+    told.invoke(3, 'update');
+    // At four retained versions the checker discards the oldest two.
+    told.run(5, 'read', 4);
+    expect(told.ok(3, 'update', 0)).toBe('fork');
+    expect(told.last!.operations).toEqual(proof);
+  },
+);
 
-test('the live check flags exactly the first prefix that no order explains', () => {
+test('the online checker flags exactly the first non-linearizable prefix', () => {
   let bad = 0;
   let count = 0;
   fc.assert(
@@ -226,7 +228,7 @@ test('the live check flags exactly the first prefix that no order explains', () 
     }),
     { numRuns: 4000 },
   );
-  // The histories are of both kinds, or the test says nothing.
+  // Guard against a vacuous test: both verdicts must be common.
   expect(bad).toBeGreaterThan(count / 10);
   expect(bad).toBeLessThan((count * 9) / 10);
 });

@@ -1,6 +1,6 @@
 /**
- * A deliberately dumb linearizability oracle, and histories to try it on: depth-first search over
- * every order of the operations, on every prefix.
+ * A brute-force linearizability oracle (depth-first search over all orders of every prefix) and a generator of
+ * histories to check with it.
  */
 import type { HistoryEvent } from '../../src/engine/history/history.ts';
 
@@ -8,14 +8,14 @@ interface Operation {
   readonly f: HistoryEvent['f'];
   readonly id: number;
   readonly call: number;
-  /** Infinity while open or unknown: may take effect at any later time, or never. */
+  /** Completion index. Infinity if pending or unknown: it may take effect later, or never. */
   end: number;
   optional: boolean;
-  /** What a read returned, what an update saw, what a cas expects; undefined = anything. */
+  /** The version that a read returned, an update read, or a CAS expects. Undefined matches any. */
   seen: number | undefined;
 }
 
-/** The operations of a prefix that constrain or may explain it. */
+/** Collects the operations of a prefix, dropping failed ones and incomplete reads. */
 function operationsOf(events: readonly HistoryEvent[]): Operation[] {
   const operations = new Map<number, Operation>();
   for (const event of events) {
@@ -44,7 +44,7 @@ function operationsOf(events: readonly HistoryEvent[]): Operation[] {
   return [...operations.values()].filter((op) => !(op.f === 'read' && op.optional));
 }
 
-/** Whether some order of the operations explains the events. `anyStart`: any initial value will do. */
+/** True if the events have a linearization that starts from version 0. */
 export function linearizable(events: readonly HistoryEvent[]): boolean {
   const operations = operationsOf(events);
   const tried = new Set<string>();
@@ -64,9 +64,9 @@ export function linearizable(events: readonly HistoryEvent[]): boolean {
   return search(0, 0);
 }
 
-/** Index of the first event whose prefix no order explains, or -1. */
+/** Returns the index of the first event whose prefix is not linearizable, or -1. */
 export function firstBad(events: readonly HistoryEvent[]): number {
-  // Only completions can make a prefix bad, and badness stays: a linear scan is the definition.
+  // Only a completion can break linearizability, and a broken prefix stays broken.
   return events.findIndex(
     (event, i) => event.type !== 'invoke' && !linearizable(events.slice(0, i + 1)),
   );
@@ -76,7 +76,7 @@ interface Pending {
   readonly f: 'read' | 'write' | 'update' | 'cas';
   readonly id: number;
   readonly expected: number;
-  /** What it saw when it took effect; undefined before. */
+  /** The register's version when the operation took effect. Undefined until then. */
   saw: number | undefined;
 }
 
@@ -84,8 +84,8 @@ type Kinds = readonly HistoryEvent['f'][];
 const MIXED: Kinds = ['read', 'read', 'write', 'update', 'update', 'cas'];
 
 /**
- * Interprets numbers as the doings of `processes` clients of one register that mostly tells the truth.
- * `lies` in 0..100 is the chance that an answer is some other version.
+ * Decodes random numbers into a history of `processes` clients on one register. `lies` is the percent chance that
+ * a reply reports a random version.
  */
 export function historyFrom(
   numbers: readonly number[],
@@ -135,23 +135,23 @@ export function historyFrom(
       });
       continue;
     }
-    const deed = take(16);
-    if (deed < 5) {
+    const choice = take(16);
+    if (choice < 5) {
       takeEffect(op);
       continue;
     }
-    if (deed === 5 && limbo.length > 0) {
+    if (choice === 5 && limbo.length > 0) {
       takeEffect(limbo[take(limbo.length)]!);
       continue;
     }
     pending[process] = null;
-    if (deed === 6) {
+    if (choice === 6) {
       put(process, op, { type: 'info' });
       names[process]! += processes;
       limbo.push(op);
-    } else if (deed === 7 && (op.saw === undefined || take(100) < lies)) {
+    } else if (choice === 7 && (op.saw === undefined || take(100) < lies)) {
       put(process, op, { type: 'fail' });
-    } else if (deed === 8 && op.f === 'update' && op.saw === undefined) {
+    } else if (choice === 8 && op.f === 'update' && op.saw === undefined) {
       put(process, op, { type: 'ok', f: 'read', version: some(state) });
     } else {
       takeEffect(op);

@@ -1,7 +1,4 @@
-/**
- * Session guarantees against a dumb oracle that reads the definitions over whole
- * prefixes, and small histories that each of them must reject.
- */
+/** Checks session guarantees against a brute-force oracle, and on minimal violating histories. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { SessionChecker } from '../../src/engine/checker/sessions.ts';
@@ -14,8 +11,8 @@ import type { Operation, OperationId, Reply, VersionId } from '../../src/engine/
 
 const RUNS = process.env['PROVE'] ? 5000 : 500;
 
-/** Clients who do one thing at a time; every step takes a microsecond. */
-class Play {
+/** Builds and checks a history of sequential clients. Each event takes 1 µs. */
+class SessionDriver {
   readonly history = new History();
   readonly found: SessionViolation[] = [];
   checker: SessionChecker;
@@ -46,13 +43,13 @@ class Play {
     return id;
   }
 
-  tell(id: OperationId, reply: Partial<Reply>): void {
+  complete(id: OperationId, reply: Partial<Reply>): void {
     this.history.complete(id, ++this.clock, { outcome: 'ok', answeredBy: [], ...reply });
   }
 
   read(client: number, key: string, seen: VersionId): OperationId {
     const id = this.ask(client, { f: 'read', key });
-    this.tell(id, { seen: { id: seen, data: 0 } });
+    this.complete(id, { seen: { id: seen, data: 0 } });
     return id;
   }
 
@@ -63,13 +60,13 @@ class Play {
     outcome: Reply['outcome'] = 'ok',
   ): OperationId {
     const id = this.ask(client, { f: 'update', key, change: { kind: 'add', amount: 1 } });
-    this.tell(id, outcome === 'ok' ? { seen: { id: seen, data: 0 }, data: 1 } : { outcome });
+    this.complete(id, outcome === 'ok' ? { seen: { id: seen, data: 0 }, data: 1 } : { outcome });
     return id;
   }
 
   write(client: number, key: string): OperationId {
     const id = this.ask(client, { f: 'write', key, data: 1 });
-    this.tell(id, { data: 1 });
+    this.complete(id, { data: 1 });
     return id;
   }
 
@@ -78,104 +75,104 @@ class Play {
   }
 }
 
-test('one answer that could be judged is enough to say that a promise is kept', () => {
-  const play = new Play();
-  const version = play.write(0, 'x');
-  expect(play.checker.status(0)['read-your-writes'].verdict).toBe('unknown');
-  play.read(0, 'x', version);
-  expect(play.checker.status(0)['read-your-writes']).toMatchObject({ verdict: 'ok', checked: 1 });
+test('a guarantee goes from unknown to ok after one checkable read', () => {
+  const driver = new SessionDriver();
+  const version = driver.write(0, 'x');
+  expect(driver.checker.status(0)['read-your-writes'].verdict).toBe('unknown');
+  driver.read(0, 'x', version);
+  expect(driver.checker.status(0)['read-your-writes']).toMatchObject({ verdict: 'ok', checked: 1 });
 });
 
-describe('each guarantee rejects its own history', () => {
-  test('read your writes: a payment was confirmed, then its payer is shown the balance before', () => {
-    const play = new Play();
-    const paid = play.update(0, 'wallet', INITIAL);
-    const blame = play.read(0, 'wallet', INITIAL);
-    expect(play.found).toMatchObject([
+describe('session guarantee violations', () => {
+  test('read your writes: a client reads the balance from before its own acknowledged payment', () => {
+    const driver = new SessionDriver();
+    const paid = driver.update(0, 'wallet', INITIAL);
+    const blame = driver.read(0, 'wallet', INITIAL);
+    expect(driver.found).toMatchObject([
       { guarantee: 'read-your-writes', blame, returned: INITIAL, expected: paid, via: null },
     ]);
-    expect(play.found[0]!.basis).toBe('values');
-    const status = play.checker.status(0)['read-your-writes'];
-    expect(status).toMatchObject({ verdict: 'violated', violations: 1, first: play.found[0] });
+    expect(driver.found[0]!.basis).toBe('values');
+    const status = driver.checker.status(0)['read-your-writes'];
+    expect(status).toMatchObject({ verdict: 'violated', violations: 1, first: driver.found[0] });
   });
 
-  test('monotonic reads: one sees a payment, then no longer', () => {
-    const play = new Play();
-    const paid = play.update(0, 'wallet', INITIAL);
-    play.read(1, 'wallet', paid);
-    const blame = play.read(1, 'wallet', INITIAL);
-    expect(play.found).toMatchObject([
+  test('monotonic reads: a client reads a payment, then the balance before it', () => {
+    const driver = new SessionDriver();
+    const paid = driver.update(0, 'wallet', INITIAL);
+    driver.read(1, 'wallet', paid);
+    const blame = driver.read(1, 'wallet', INITIAL);
+    expect(driver.found).toMatchObject([
       { guarantee: 'monotonic-reads', client: 1, blame, expected: paid },
     ]);
   });
 
-  test('monotonic writes: one sees another’s second write, then the time before the first', () => {
-    const play = new Play();
-    const first = play.update(0, 'wallet', INITIAL);
-    const second = play.update(0, 'shop', INITIAL);
-    play.read(1, 'shop', second);
-    const blame = play.read(1, 'wallet', INITIAL);
-    expect(play.found).toMatchObject([
+  test('monotonic writes: a client sees another’s second write but not its first', () => {
+    const driver = new SessionDriver();
+    const first = driver.update(0, 'wallet', INITIAL);
+    const second = driver.update(0, 'shop', INITIAL);
+    driver.read(1, 'shop', second);
+    const blame = driver.read(1, 'wallet', INITIAL);
+    expect(driver.found).toMatchObject([
       { guarantee: 'monotonic-writes', client: 1, blame, expected: first, via: second },
-      // The maker had read nothing of the wallet but the initial version: no other guarantee.
+      // The writer had read only the wallet's initial version, so no other guarantee is violated.
     ]);
-    expect(play.kinds).toEqual(['monotonic-writes']);
+    expect(driver.kinds).toEqual(['monotonic-writes']);
   });
 
-  test('writes follow reads: one sees the reply to a question, then no question', () => {
-    const play = new Play();
-    const question = play.update(0, 'wallet', INITIAL);
-    play.read(1, 'wallet', question);
-    const reply = play.update(1, 'shop', INITIAL);
-    play.read(2, 'shop', reply);
-    const blame = play.read(2, 'wallet', INITIAL);
-    expect(play.found).toMatchObject([
+  test('writes follow reads: a client sees a reply but not the question that its writer had read', () => {
+    const driver = new SessionDriver();
+    const question = driver.update(0, 'wallet', INITIAL);
+    driver.read(1, 'wallet', question);
+    const reply = driver.update(1, 'shop', INITIAL);
+    driver.read(2, 'shop', reply);
+    const blame = driver.read(2, 'wallet', INITIAL);
+    expect(driver.found).toMatchObject([
       { guarantee: 'writes-follow-reads', client: 2, blame, expected: question, via: reply },
     ]);
-    expect(play.kinds).toEqual(['writes-follow-reads']);
+    expect(driver.kinds).toEqual(['writes-follow-reads']);
   });
 
-  test('an update and a declined update are reads as well', () => {
-    const play = new Play();
-    const paid = play.update(0, 'wallet', INITIAL);
-    play.update(0, 'wallet', INITIAL);
-    const id = play.ask(0, { f: 'update', key: 'wallet', change: { kind: 'pay', amount: 9 } });
-    play.tell(id, { outcome: 'declined', seen: { id: INITIAL, data: 0 } });
-    expect(play.found.filter(({ expected }) => expected === paid)).toHaveLength(2);
-    expect(play.checker.latest(1)).toEqual(play.found.slice(-1));
-    expect(play.checker.latest(9)).toEqual(play.found);
+  test('updates and declined updates are also checked as reads', () => {
+    const driver = new SessionDriver();
+    const paid = driver.update(0, 'wallet', INITIAL);
+    driver.update(0, 'wallet', INITIAL);
+    const id = driver.ask(0, { f: 'update', key: 'wallet', change: { kind: 'pay', amount: 9 } });
+    driver.complete(id, { outcome: 'declined', seen: { id: INITIAL, data: 0 } });
+    expect(driver.found.filter(({ expected }) => expected === paid)).toHaveLength(2);
+    expect(driver.checker.latest(1)).toEqual(driver.found.slice(-1));
+    expect(driver.checker.latest(9)).toEqual(driver.found);
   });
 
-  test('what others’ writes rest on binds the first 32 clients, and only from the first known one on', () => {
+  test('cross-client dependencies are checked for the first 32 clients only, and for known writes only', () => {
     const kinds = [31, 32].map((client) => {
-      const play = new Play();
-      // Of a version of before the check began nobody knows what it rests on.
-      play.read(client, 'shop', operationId(0, 9));
-      play.update(0, 'wallet', INITIAL);
-      play.read(client, 'shop', play.update(0, 'shop', INITIAL));
-      play.read(client, 'wallet', INITIAL);
-      return play.kinds;
+      const driver = new SessionDriver();
+      // A version written before checking began has unknown dependencies.
+      driver.read(client, 'shop', operationId(0, 9));
+      driver.update(0, 'wallet', INITIAL);
+      driver.read(client, 'shop', driver.update(0, 'shop', INITIAL));
+      driver.read(client, 'wallet', INITIAL);
+      return driver.kinds;
     });
     expect(kinds).toEqual([['monotonic-writes'], []]);
   });
 });
 
-describe('what no guarantee forbids', () => {
-  test('an unknown or failed write binds nobody', () => {
-    const play = new Play();
-    play.update(0, 'wallet', INITIAL, 'unknown');
-    play.update(0, 'wallet', INITIAL, 'failed');
-    play.read(0, 'wallet', INITIAL);
-    expect(play.kinds).toEqual([]);
+describe('histories that session guarantees allow', () => {
+  test('a client need not see its own unknown or failed write', () => {
+    const driver = new SessionDriver();
+    driver.update(0, 'wallet', INITIAL, 'unknown');
+    driver.update(0, 'wallet', INITIAL, 'failed');
+    driver.read(0, 'wallet', INITIAL);
+    expect(driver.kinds).toEqual([]);
   });
 
-  test('concurrent versions are not older; nobody can tell, and that is said', () => {
-    const play = new Play();
-    const mine = play.update(0, 'wallet', INITIAL);
-    const theirs = play.update(1, 'wallet', INITIAL);
-    play.read(0, 'wallet', theirs);
-    expect(play.kinds).toEqual([]);
-    const status = play.checker.status(0)['read-your-writes'];
+  test('reading a concurrent version gives the verdict unknown', () => {
+    const driver = new SessionDriver();
+    const mine = driver.update(0, 'wallet', INITIAL);
+    const theirs = driver.update(1, 'wallet', INITIAL);
+    driver.read(0, 'wallet', theirs);
+    expect(driver.kinds).toEqual([]);
+    const status = driver.checker.status(0)['read-your-writes'];
     expect(status).toEqual({
       verdict: 'unknown',
       checked: 1,
@@ -186,39 +183,38 @@ describe('what no guarantee forbids', () => {
     expect(mine).not.toBe(theirs);
   });
 
-  test('the order of the servers settles it, and the basis says so', () => {
+  test('the servers’ version order decides between concurrent versions and is reported as the basis', () => {
     for (const sign of [-1, 0, 1]) {
-      const play = new Play((a, b) => sign * (a - b));
-      play.update(0, 'wallet', INITIAL);
-      const theirs = play.update(1, 'wallet', INITIAL);
-      play.read(0, 'wallet', theirs);
-      // A greater client number is a greater id.
-      expect(play.found.map(({ basis }) => basis)).toEqual(sign < 0 ? ['versions'] : []);
-      const { undecided } = play.checker.status(0)['read-your-writes'];
+      const driver = new SessionDriver((a, b) => sign * (a - b));
+      driver.update(0, 'wallet', INITIAL);
+      const theirs = driver.update(1, 'wallet', INITIAL);
+      driver.read(0, 'wallet', theirs);
+      // A higher client number gives a higher version id.
+      expect(driver.found.map(({ basis }) => basis)).toEqual(sign < 0 ? ['versions'] : []);
+      const { undecided } = driver.checker.status(0)['read-your-writes'];
       expect(undecided).toBe(sign === 0 ? 1 : 0);
     }
   });
 
-  test('a version read before its own writer is answered is placed when that becomes known', () => {
-    const play = new Play();
-    const slow = play.ask(0, { f: 'update', key: 'wallet', change: { kind: 'add', amount: 1 } });
-    const next = play.update(1, 'wallet', slow);
-    play.read(2, 'wallet', next);
-    play.tell(slow, { seen: { id: INITIAL, data: 0 }, data: 1 });
-    play.read(2, 'wallet', slow);
-    expect(play.kinds).toEqual(['monotonic-reads']);
+  test('a version read before its write completes is ordered once the write completes', () => {
+    const driver = new SessionDriver();
+    const slow = driver.ask(0, { f: 'update', key: 'wallet', change: { kind: 'add', amount: 1 } });
+    const next = driver.update(1, 'wallet', slow);
+    driver.read(2, 'wallet', next);
+    driver.complete(slow, { seen: { id: INITIAL, data: 0 }, data: 1 });
+    driver.read(2, 'wallet', slow);
+    expect(driver.kinds).toEqual(['monotonic-reads']);
   });
 });
 
-/** One step of a random history. */
-interface Draw {
+interface RandomStep {
   readonly client: number;
   readonly kind: number;
   readonly key: number;
   readonly pick: number;
   readonly stamp: number;
 }
-const draw: fc.Arbitrary<Draw> = fc.record({
+const draw: fc.Arbitrary<RandomStep> = fc.record({
   client: fc.nat(3),
   kind: fc.nat(9),
   key: fc.nat(1),
@@ -226,13 +222,18 @@ const draw: fc.Arbitrary<Draw> = fc.record({
   stamp: fc.integer({ min: 1, max: 10_000 }),
 });
 
-/** Random answers of a weak store whose versions have stamps above those they were made from. */
-function random(draws: readonly Draw[], ordered: boolean): Play & { stamps: Map<number, number> } {
+/** Generates a random history of a weak store where each version's stamp exceeds its parent's. */
+function random(
+  draws: readonly RandomStep[],
+  ordered: boolean,
+): SessionDriver & { stamps: Map<number, number> } {
   const stamps = new Map<number, number>([[INITIAL, 0]]);
   const stampOf = (id: VersionId): number => stamps.get(id)!;
   const order: VersionOrder = (a, b) => stampOf(a) - stampOf(b);
-  const play = new Play(ordered ? order : undefined) as Play & { stamps: Map<number, number> };
-  play.stamps = stamps;
+  const driver = new SessionDriver(ordered ? order : undefined) as SessionDriver & {
+    stamps: Map<number, number>;
+  };
+  driver.stamps = stamps;
   const open = new Map<number, OperationId>();
   const made: VersionId[][] = [[INITIAL], [INITIAL]];
   for (const { client, kind, key, pick, stamp } of draws) {
@@ -245,34 +246,34 @@ function random(draws: readonly Draw[], ordered: boolean): Play & { stamps: Map<
           : kind < 9
             ? { f: 'update', key: name, change: { kind: 'add', amount: 1 } }
             : { f: 'write', key: name, data: 1 };
-      const id = play.ask(client, op);
+      const id = driver.ask(client, op);
       open.set(client, id);
       if (op.f === 'read') continue;
-      // Ties would leave two versions without an order.
+      // The fractions break ties, so that all versions are ordered.
       stamps.set(id, stamp + made[0]!.length * 1e-3 + made[1]!.length * 1e-6);
       made[key]!.push(id);
       continue;
     }
     open.delete(client);
-    const { op, id } = play.history.operation(waiting)!;
+    const { op, id } = driver.history.operation(waiting)!;
     const own = op.f === 'read' ? Infinity : stampOf(id);
     const candidates = made[Number(op.key.slice(1))]!.filter((version) => stampOf(version) < own);
     const seen = { id: candidates[pick % candidates.length]!, data: 0 };
-    if (kind === 0) play.tell(id, { outcome: 'unknown' });
-    else if (op.f === 'read') play.tell(id, { seen });
-    else if (op.f === 'write') play.tell(id, { data: 1 });
-    else if (kind === 1) play.tell(id, { outcome: 'declined', seen });
-    else play.tell(id, { seen, data: 1 });
+    if (kind === 0) driver.complete(id, { outcome: 'unknown' });
+    else if (op.f === 'read') driver.complete(id, { seen });
+    else if (op.f === 'write') driver.complete(id, { data: 1 });
+    else if (kind === 1) driver.complete(id, { outcome: 'declined', seen });
+    else driver.complete(id, { seen, data: 1 });
   }
-  return play;
+  return driver;
 }
 
-/** Every breach, read off the definitions. */
+/** Lists all session violations by applying the definitions directly. */
 function oracle(records: readonly OperationRecord[], stamps: Map<number, number> | null): string[] {
-  const told = ({ seen, outcome, op }: OperationRecord): boolean =>
+  const observesVersion = ({ seen, outcome, op }: OperationRecord): boolean =>
     seen !== undefined && op.f !== 'cas' && (outcome === 'ok' || outcome === 'declined');
   const breaches: string[] = [];
-  for (const read of records.filter(told)) {
+  for (const read of records.filter(observesVersion)) {
     const parent = new Map(
       records
         .filter(({ op, outcome }) => op.f === 'update' && outcome === 'ok')
@@ -302,7 +303,7 @@ function oracle(records: readonly OperationRecord[], stamps: Map<number, number>
         .map(({ id }) => id);
     const readBy = (by: number, index: number, key: string | null): VersionId[] =>
       records
-        .filter((r) => r.client === by && told(r) && before(r, index))
+        .filter((r) => r.client === by && observesVersion(r) && before(r, index))
         .filter((r) => key === null || r.op.key === key)
         .map(({ seen }) => seen!.id);
     const others = readBy(client, invokedIndex, null)
@@ -327,36 +328,36 @@ const named = (found: readonly SessionViolation[]): string[] =>
 test.each([
   ['answers alone', false],
   ['the servers’ order', true],
-] as const)('by %s: the same breaches as the definitions, at the same reads', (_, ordered) => {
+] as const)('using %s, the checker finds the same violations as the oracle', (_, ordered) => {
   const seen = new Set<string>();
   fc.assert(
     fc.property(fc.array(draw, { maxLength: 60, size: 'max' }), (draws) => {
-      const play = random(draws, ordered);
-      const expected = oracle(play.history.records, ordered ? play.stamps : null);
-      expect(named(play.found)).toEqual(expected);
-      for (const { guarantee } of play.found) seen.add(guarantee);
+      const driver = random(draws, ordered);
+      const expected = oracle(driver.history.records, ordered ? driver.stamps : null);
+      expect(named(driver.found)).toEqual(expected);
+      for (const { guarantee } of driver.found) seen.add(guarantee);
     }),
     { numRuns: RUNS },
   );
   expect(seen.size).toBe(4);
 });
 
-test('what a clone hears changes nothing in the one it was made from', () => {
-  const play = new Play();
-  play.read(1, 'wallet', play.update(0, 'wallet', INITIAL));
-  const { checker } = play;
+test('events pushed to a cloned checker do not affect the original', () => {
+  const driver = new SessionDriver();
+  driver.read(1, 'wallet', driver.update(0, 'wallet', INITIAL));
+  const { checker } = driver;
   const before = checker.status(1);
-  play.checker = checker.clone();
-  play.read(1, 'wallet', INITIAL);
-  expect(play.checker.status(1)['monotonic-reads'].verdict).toBe('violated');
+  driver.checker = checker.clone();
+  driver.read(1, 'wallet', INITIAL);
+  expect(driver.checker.status(1)['monotonic-reads'].verdict).toBe('violated');
   expect(checker.status(1)).toEqual(before);
 });
 
-test('a clone goes its own way', () => {
+test('a checker cloned mid-history reaches the same verdicts as the original', () => {
   fc.assert(
     fc.property(fc.array(draw, { minLength: 20, maxLength: 60, size: 'max' }), (draws) => {
-      const play = random(draws, true);
-      const whole = new SessionChecker((a, b) => play.stamps.get(a)! - play.stamps.get(b)!);
+      const driver = random(draws, true);
+      const whole = new SessionChecker((a, b) => driver.stamps.get(a)! - driver.stamps.get(b)!);
       let copy: SessionChecker | null = null;
       const history = new History();
       let events = 0;
@@ -365,7 +366,7 @@ test('a clone goes its own way', () => {
         whole.push(event, record);
         copy?.push(event, record);
       });
-      replay(history, play.history.records);
+      replay(history, driver.history.records);
       if (!copy) return;
       expect((copy as SessionChecker).violations).toEqual(whole.violations);
       for (let client = 0; client < 4; client++) {
@@ -375,7 +376,7 @@ test('a clone goes its own way', () => {
   );
 });
 
-/** The same events once more. */
+/** Replays the records into `history` in their original event order. */
 function replay(history: History, records: readonly OperationRecord[]): void {
   const events: (() => void)[] = [];
   for (const record of records) {

@@ -8,10 +8,10 @@ import { INITIAL } from '../../src/engine/model.ts';
 import { recordsFrom } from './history-records.ts';
 import { litmus } from './litmus.ts';
 
-// The work is bounded by the number of runs, not by the clock of a busy machine.
+// Generous timeout: the run count bounds the work, and a busy machine must not fail the test.
 vi.setConfig({ testTimeout: 60_000 });
 
-/** The definition, word by word, over the whole history at once. */
+/** Computes a read's k- and t-staleness directly from the definition, over the whole history. */
 function definition(
   read: OperationRecord,
   all: readonly OperationRecord[],
@@ -35,14 +35,14 @@ function definition(
   return { k: missed.length, t: missed.length === 0 ? 0 : read.invokedAt - earliest };
 }
 
-test('an answer that does not say what it saw is neither stale nor fresh', () => {
+test('a read whose reply has no version is not measured for staleness', () => {
   const [record] = imported(litmus('A r x 0'))!.records;
   const { version, ...silent } = completionEvent(record!);
   expect(version).toBe(INITIAL);
   expect(new StalenessMeter().push(silent, record!, () => undefined)).toBeNull();
 });
 
-test('k and t of every read are those of the definition', () => {
+test('each read’s k- and t-staleness match the definition', () => {
   let stale = 0;
   fc.assert(
     fc.property(

@@ -1,6 +1,6 @@
-/** The crowd: from a few numbers to people, without disturbing whoever was there before. */
+/** Expanding crowd settings into clients, without affecting the scenario's own clients. */
 import { describe, expect, test } from 'vitest';
-import type { Drawn } from '../../src/engine/kernel/draws.ts';
+import type { RecordedDraw } from '../../src/engine/kernel/random.ts';
 import { createSimulation } from '../../src/engine/scenario/create.ts';
 import { expandCrowd, walletCount, zipfWeights } from '../../src/engine/scenario/crowd.ts';
 import { builtIn } from '../../src/engine/scenario/library/index.ts';
@@ -8,7 +8,7 @@ import { parseScenario } from '../../src/engine/scenario/schema.ts';
 import { resolveScenario } from '../../src/engine/scenario/settings.ts';
 import type { Intervention, Mode, Run } from '../../src/engine/scenario/types.ts';
 import { ENGINE_REVISION } from '../../src/engine/scenario/types.ts';
-import { UNSAID, decodeLink, encodeLink } from '../../src/share/link.ts';
+import { LINK_DEFAULTS, decodeLink, encodeLink } from '../../src/share/link.ts';
 
 const mumbai = builtIn('mumbai')!;
 const SOUTH = ['nariman-point', 'worli'];
@@ -24,7 +24,7 @@ function crowded(size: number, parts: Partial<Run> = {}): Run {
   };
 }
 
-const HANDS: Intervention[] = [
+const INTERVENTIONS: Intervention[] = [
   {
     kind: 'invoke',
     at: 2_000_000,
@@ -34,42 +34,42 @@ const HANDS: Intervention[] = [
   { kind: 'invoke', at: 3_000_000, client: 'ravi', act: { kind: 'check', key: 'wallet' } },
 ];
 
-describe('nobody is disturbed', () => {
+describe('a crowd’s effect on existing clients', () => {
   test.each([
     ['mumbai', 'cp', '3a4e21590671ba8a'],
     ['mumbai', 'ap', '377d3603c3dc7e84'],
     ['mumbai-island-cut', 'cp', '761613a39bf2d516'],
     ['mumbai-island-cut', 'ap', '309bfe3b9e9bb047'],
-  ] as const)(
-    '%s under %s without a crowd runs as it did before there were any',
-    (name, mode, hash) => {
-      const simulation = createSimulation(crowded(0, { scenario: name, mode }));
-      simulation.runUntil(60_000_000);
-      expect(simulation.traceHash()).toBe(hash);
+  ] as const)('%s under %s keeps its pinned trace hash without a crowd', (name, mode, hash) => {
+    const simulation = createSimulation(crowded(0, { scenario: name, mode }));
+    simulation.runUntil(60_000_000);
+    expect(simulation.traceHash()).toBe(hash);
+  });
+
+  test.each(['cp', 'ap'] as const)(
+    'under %s, adding a crowd leaves existing clients’ random draws unchanged',
+    (mode) => {
+      const randomDraws = (size: number): Map<string, number> => {
+        const drawn = new Map<string, number>();
+        const recorder = ({ purpose, key, value }: RecordedDraw): void => {
+          drawn.set(`${purpose} ${key.join(' ')}`, value);
+        };
+        const run = crowded(size, { mode, interventions: INTERVENTIONS });
+        createSimulation(run, { recorder }).runUntil(4_000_000);
+        return drawn;
+      };
+      const [alone, among] = [randomDraws(0), randomDraws(12)];
+      expect(among.size).toBeGreaterThan(alone.size * 1.5);
+      for (const [key, value] of alone) if (among.has(key)) expect(among.get(key)).toBe(value);
+      // Access-link draws of clients 0 and 1, keyed by (client, from, to, ...).
+      const access = [...alone.keys()].filter((key) => /^access [01] /.test(key));
+      expect(access.length).toBeGreaterThanOrEqual(4);
+      expect(access.filter((key) => !among.has(key))).toEqual([]);
     },
   );
 
-  test.each(['cp', 'ap'] as const)('under %s the phones meet the same weather', (mode) => {
-    const weather = (size: number): Map<string, number> => {
-      const drawn = new Map<string, number>();
-      const recorder = ({ purpose, key, value }: Drawn): void => {
-        drawn.set(`${purpose} ${key.join(' ')}`, value);
-      };
-      const run = crowded(size, { mode, interventions: HANDS });
-      createSimulation(run, { recorder }).runUntil(4_000_000);
-      return drawn;
-    };
-    const [alone, among] = [weather(0), weather(12)];
-    expect(among.size).toBeGreaterThan(alone.size * 1.5);
-    for (const [key, value] of alone) if (among.has(key)) expect(among.get(key)).toBe(value);
-    // The access legs of the phones: (client, from, to, ...) of clients 0 and 1.
-    const access = [...alone.keys()].filter((key) => /^access [01] /.test(key));
-    expect(access.length).toBeGreaterThanOrEqual(4);
-    expect(access.filter((key) => !among.has(key))).toEqual([]);
-  });
-
-  test('phones come first, and their wallet is not the crowd’s', () => {
-    const simulation = createSimulation(crowded(12, { mode: 'ap', interventions: HANDS }));
+  test('the scenario’s own clients come first, and the crowd does not use their wallet', () => {
+    const simulation = createSimulation(crowded(12, { mode: 'ap', interventions: INTERVENTIONS }));
     simulation.runUntil(20_000_000);
     const { clients, services } = simulation.scenario;
     expect(clients.slice(0, 2).map(({ id }) => id)).toEqual(['asha', 'ravi']);
@@ -80,8 +80,8 @@ describe('nobody is disturbed', () => {
   });
 });
 
-describe('the people', () => {
-  test('every wallet is used from both sides of the creek', () => {
+describe('crowd clients', () => {
+  test('every wallet is used from both the south and the north sites', () => {
     const simulation = createSimulation(crowded(12, { mode: 'ap' }));
     simulation.runUntil(30_000_000);
     const { sites, services } = simulation.scenario;
@@ -94,7 +94,7 @@ describe('the people', () => {
     expect([...sides.values()].every(({ size }) => size === 2)).toBe(true);
   });
 
-  test('wallets are drawn as Zipf says, in whole numbers', () => {
+  test('wallet choice follows a Zipf distribution with integer weights', () => {
     expect(zipfWeights(4, 0)).toEqual([1_000_000, 1_000_000, 1_000_000, 1_000_000]);
     expect(zipfWeights(4, 1)).toEqual([1_000_000, 500_000, 333_333, 250_000]);
     expect(zipfWeights(2, 4)).toEqual([1_000_000, 62_500]);
@@ -112,7 +112,7 @@ describe('the people', () => {
     });
   });
 
-  test('one wallet for every two, or as many as said; at each host in turn, or where said', () => {
+  test('by default there is one wallet per two clients and hosts are assigned round-robin', () => {
     expect(walletCount({ size: 0 })).toBe(0);
     expect(walletCount({ size: 7 })).toBe(4);
     expect(walletCount({ size: 7, keys: 30 })).toBe(30);
@@ -126,24 +126,27 @@ describe('the people', () => {
     ]);
   });
 
-  test('letting them in twice is letting them in once', () => {
+  test('expanding a crowd is idempotent', () => {
     const once = expandCrowd({ ...mumbai, crowd: { ...mumbai.crowd!, size: 12 } });
     expect(expandCrowd(once)).toEqual(once);
   });
 });
 
-describe('a link lets the city in', () => {
-  test.each(['cp', 'ap', 'tunable'] satisfies Mode[])('under %s, in few characters', (mode) => {
-    const run = crowded(200, { mode, interventions: HANDS });
-    const rest = { ...UNSAID, playhead: 5_000_000, prefixHash: 7 };
-    const link = encodeLink({ run, ...rest });
-    if (!link.ok) throw new Error(link.problem.kind);
-    expect(link.value.length).toBeLessThan(100);
-    expect(decodeLink(link.value)).toEqual({ ok: true, value: { run, ...rest } });
-  });
+describe('a share link with a crowd of 200', () => {
+  test.each(['cp', 'ap', 'tunable'] satisfies Mode[])(
+    'round-trips in under 100 characters under %s',
+    (mode) => {
+      const run = crowded(200, { mode, interventions: INTERVENTIONS });
+      const rest = { ...LINK_DEFAULTS, playhead: 5_000_000, prefixHash: 7 };
+      const link = encodeLink({ run, ...rest });
+      if (!link.ok) throw new Error(link.problem.kind);
+      expect(link.value.length).toBeLessThan(100);
+      expect(decodeLink(link.value)).toEqual({ ok: true, value: { run, ...rest } });
+    },
+  );
 });
 
-describe('what does not fit is refused with its path', () => {
+describe('crowd validation', () => {
   test.each([
     [{ size: 257 }, 'out-of-range', 'crowd.size'],
     [{ size: 255 }, 'too-large', 'crowd.size'],
@@ -158,7 +161,7 @@ describe('what does not fit is refused with its path', () => {
     [{ skew: 5 }, 'out-of-range', 'crowd.skew'],
     [{ skew: -1 }, 'out-of-range', 'crowd.skew'],
     [{ colour: 'red' }, 'unknown-field', 'crowd.colour'],
-  ])('%o', (change, kind, path) => {
+  ])('reports the problem kind and path, if any, for %o', (change, kind, path) => {
     const parsed = parseScenario({ ...mumbai, crowd: { ...mumbai.crowd!, ...change } });
     expect(parsed.ok ? ['ok', ''] : [parsed.problem.kind, parsed.problem.path]).toEqual([
       kind,
@@ -166,7 +169,7 @@ describe('what does not fit is refused with its path', () => {
     ]);
   });
 
-  test('a workload has a weight for each key or none', () => {
+  test('rejects a workload whose weights do not match its keys', () => {
     const scenario = structuredClone(builtIn('mumbai-island-cut')!);
     scenario.clients[0]!.workload!.weights = [1];
     const parsed = parseScenario(scenario);
@@ -176,7 +179,7 @@ describe('what does not fit is refused with its path', () => {
     });
   });
 
-  test('a setting that lets too many in is refused as well', () => {
+  test('rejects a setting that makes the crowd too large', () => {
     expect(resolveScenario(crowded(300))).toMatchObject({
       ok: false,
       problem: { path: 'crowd.size' },

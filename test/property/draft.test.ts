@@ -1,4 +1,4 @@
-/** A draft is the run it was made of, and no edit of it leaves a name that names nothing. */
+/** Editor drafts reproduce their source run, and no edit leaves a dangling reference. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { BUILT_IN, createSimulation } from '../../src/engine/index.ts';
@@ -7,7 +7,7 @@ import {
   builtInDraft,
   citiesDraft,
   draftLink,
-  draftOf,
+  draftFromRun,
   draftText,
   knownPlaces,
   problemsOf,
@@ -15,13 +15,13 @@ import {
   runOfDraft,
   smallDraft,
   typicalOf,
-  usualCable,
-} from '../../src/store/draft/draft.ts';
-import { cutSides, newCut, sidesFollowed, withSideName } from '../../src/store/draft/cuts.ts';
-import { LISTS, renamed, withValue, without } from '../../src/store/draft/edits.ts';
-import type { Named } from '../../src/store/draft/edits.ts';
-import { withName } from '../../src/store/draft/names.ts';
-import { LATENCY_KINDS, latencyAs } from '../../src/store/draft/latency.ts';
+  defaultLink,
+} from '../../src/store/editor/draft.ts';
+import { cutSides, newCut, syncCutSides, withSideName } from '../../src/store/editor/cuts.ts';
+import { LISTS, renameEntity, withValue, removeEntity } from '../../src/store/editor/edits.ts';
+import type { EntityKind } from '../../src/store/editor/edits.ts';
+import { withName } from '../../src/store/editor/names.ts';
+import { LATENCY_KINDS, latencyAs } from '../../src/store/editor/latency.ts';
 import {
   withHosts,
   withServiceName,
@@ -29,14 +29,14 @@ import {
   withWalletName,
   withoutService,
   withoutWallet,
-} from '../../src/store/draft/services.ts';
+} from '../../src/store/editor/services.ts';
 import { decodeLink } from '../../src/share/link.ts';
 import { ISLAND, ms, pay, runOf } from '../engine/runs.ts';
 import { RICH } from '../links/rich.ts';
 
-/** The evening is the small stage with banks, and a crowd that makes each judgement slow. */
-const STAGES = BUILT_IN.filter(({ name }) => name !== 'upi-evening');
-const SOUND: readonly Scenario[] = [...STAGES, RICH, smallDraft(), citiesDraft()];
+/** 'upi-evening' is omitted: it only adds banks and a crowd that makes validation slow. */
+const SCENARIOS = BUILT_IN.filter(({ name }) => name !== 'upi-evening');
+const SOUND: readonly Scenario[] = [...SCENARIOS, RICH, smallDraft(), citiesDraft()];
 
 const hashOf = (run: Run, until: number): string => {
   const simulation = createSimulation(run);
@@ -44,15 +44,18 @@ const hashOf = (run: Run, until: number): string => {
   return simulation.traceHash();
 };
 
-test.each(BUILT_IN.map(({ name }) => name))('%s opens as a draft that can run', (name) => {
-  const draft = draftOf(runOf({ scenario: name }))!;
-  expect(problemsOf(draft)).toEqual([]);
-  expect(builtInDraft(name)).not.toBeNull();
-  const run = { ...runOfDraft(draft), seed: 7 };
-  expect(hashOf(run, ms(4000))).toBe(hashOf({ ...runOf({ scenario: name }), seed: 7 }, ms(4000)));
-});
+test.each(BUILT_IN.map(({ name }) => name))(
+  '%s opens as a valid draft with the same trace hash',
+  (name) => {
+    const draft = draftFromRun(runOf({ scenario: name }))!;
+    expect(problemsOf(draft)).toEqual([]);
+    expect(builtInDraft(name)).not.toBeNull();
+    const run = { ...runOfDraft(draft), seed: 7 };
+    expect(hashOf(run, ms(4000))).toBe(hashOf({ ...runOf({ scenario: name }), seed: 7 }, ms(4000)));
+  },
+);
 
-test('mode, settings and what hands did are part of it: it runs as the run did', () => {
+test('a draft includes its run’s mode, settings and interventions and has the same trace hash', () => {
   const run = runOf({
     mode: 'tunable',
     settings: [{ path: 'services.main.read', value: 'ONE' }],
@@ -64,14 +67,14 @@ test('mode, settings and what hands did are part of it: it runs as the run did',
       { kind: 'heal', at: ms(3200), fibres: [...ISLAND] },
     ],
   });
-  const draft = draftOf(run)!;
+  const draft = draftFromRun(run)!;
   expect(draft.timeline).toHaveLength(4);
   expect(draft.services['main']).toMatchObject({ mode: 'tunable', read: 'ONE' });
   expect(hashOf(runOfDraft(draft), ms(5000))).toBe(hashOf(run, ms(5000)));
 });
 
 test.each(SOUND.map((scenario) => [scenario.name, scenario] as const))(
-  '%s: saved and read again, and shared, it is the same',
+  '%s round-trips through a draft file and a share link',
   async (_, scenario) => {
     const file = new Blob([draftText(scenario)]);
     expect(await readDraft(file)).toEqual({ ok: true, draft: { ...scenario } });
@@ -80,7 +83,7 @@ test.each(SOUND.map((scenario) => [scenario.name, scenario] as const))(
   },
 );
 
-test('an unfinished system is saved and opened again as it was left, and has no link', async () => {
+test('an invalid draft round-trips through a file but has no share link', async () => {
   const emptied = withValue(smallDraft(), ['fibres', 0, 'latency', 'min'], Number.NaN);
   const unfinished = withValue(emptied, ['clients', 0, 'host'], 'nowhere');
   expect(await readDraft(new Blob([draftText(unfinished)]))).toEqual({
@@ -90,7 +93,7 @@ test('an unfinished system is saved and opened again as it was left, and has no 
   expect(draftLink(unfinished)).toBe('');
 });
 
-test('a file that is no scenario is refused with its field', async () => {
+test('a malformed scenario file is rejected with the offending field', async () => {
   const small = smallDraft();
   const bad: [unknown, string, string][] = [
     [
@@ -112,12 +115,12 @@ test('a file that is no scenario is refused with its field', async () => {
   }
 });
 
-const named = fc.constantFrom<Named>('site', 'fibre', 'host', 'client', 'cut');
+const named = fc.constantFrom<EntityKind>('site', 'fibre', 'host', 'client', 'cut');
 const edit = fc.record({ what: named, at: fc.nat({ max: 30 }), to: fc.constantFrom(null, 'new') });
-/** What is left to be put right by hand: too few places, or nothing that joins them. */
-const LEFT = /^(unreachable|too-many-copies|contradicts|out-of-range|missing)$/;
+/** Problems that an edit may leave for the user to fix, such as too few or disconnected sites. */
+const TOLERATED = /^(unreachable|too-many-copies|contradicts|out-of-range|missing)$/;
 
-test('whatever goes or gets another name, no reference is left hanging', () => {
+test('no removal or rename leaves a dangling reference', () => {
   fc.assert(
     fc.property(
       fc.constantFrom(...SOUND),
@@ -130,8 +133,10 @@ test('whatever goes or gets another name, no reference is left hanging', () => {
           const id = items[at % Math.max(1, items.length)]?.id;
           if (id === undefined) continue;
           draft =
-            to === null ? without(draft, what, id) : renamed(draft, what, id, `${to}-${step}`);
-          const left = problemsOf(draft).filter(({ kind }) => !LEFT.test(kind));
+            to === null
+              ? removeEntity(draft, what, id)
+              : renameEntity(draft, what, id, `${to}-${step}`);
+          const left = problemsOf(draft).filter(({ kind }) => !TOLERATED.test(kind));
           expect(left).toEqual([]);
         }
         expect(JSON.stringify(scenario)).toBe(text);
@@ -141,26 +146,26 @@ test('whatever goes or gets another name, no reference is left hanging', () => {
   );
 });
 
-test('a bank under another name takes its customers’ addresses along', () => {
+test('renaming a bank service updates its customers’ addresses', () => {
   const next = withServiceName(builtInDraft('upi-evening')!, 'bank-delhi', 'bank-noida');
   expect(problemsOf(next)).toEqual([]);
   expect(JSON.stringify(next)).not.toContain('bank-delhi:');
 });
 
-test('another name changes nothing else: the draft still runs', () => {
+test('a rename keeps the draft valid and is reversible', () => {
   for (const scenario of SOUND) {
-    // The rest of its crowd is alike.
+    // Paytm's remaining clients and keys are all alike.
     const most = scenario.name === 'paytm' ? 12 : Infinity;
     for (const what of ['site', 'fibre', 'host', 'client', 'cut'] as const) {
       for (const { id } of scenario[LISTS[what]].slice(0, most)) {
-        const next = renamed(scenario, what, id, 'another-name');
+        const next = renameEntity(scenario, what, id, 'another-name');
         expect(problemsOf(next)).toEqual([]);
-        expect(renamed(next, what, 'another-name', id)).toEqual(scenario);
+        expect(renameEntity(next, what, 'another-name', id)).toEqual(scenario);
       }
     }
     const service = Object.keys(scenario.services)[0]!;
     for (const key of Object.keys(scenario.services[service]!.initial).slice(0, most)) {
-      // An address keeps its bank.
+      // Keep the bank prefix of the address.
       const name = key.replace(/[^:]*$/, 'purse');
       const next = withWalletName(scenario, service, key, name);
       expect(problemsOf(next)).toEqual([]);
@@ -173,7 +178,7 @@ test('another name changes nothing else: the draft still runs', () => {
   }
 });
 
-test('whoever used a machine or a wallet that a service no longer has uses another', () => {
+test('removing a host or wallet from a service reassigns its clients', () => {
   for (const scenario of SOUND) {
     const service = Object.keys(scenario.services)[0]!;
     const { hosts } = scenario.services[service]!;
@@ -183,20 +188,20 @@ test('whoever used a machine or a wallet that a service no longer has uses anoth
         service,
         hosts.filter((host) => host !== gone),
       );
-      expect(problemsOf(left).filter(({ kind }) => !LEFT.test(kind))).toEqual([]);
+      expect(problemsOf(left).filter(({ kind }) => !TOLERATED.test(kind))).toEqual([]);
       expect(left.clients).toHaveLength(scenario.clients.length);
     }
-    // All back again, nobody has to move.
+    // An unchanged host list moves no client.
     expect(withHosts(scenario, service, hosts)).toEqual(scenario);
   }
-  const paid = draftOf(runOf({ interventions: [pay(ms(1200), 'asha', 100)] }))!;
+  const paid = draftFromRun(runOf({ interventions: [pay(ms(1200), 'asha', 100)] }))!;
   const other = withValue(paid, ['services', 'main', 'initial', 'purse'], 50);
   const moved = withoutWallet(other, 'main', 'wallet');
   expect(moved.clients.map(({ key }) => key)).toEqual(['purse', 'purse']);
   expect(moved.timeline).toMatchObject([{ client: 'asha', act: { key: 'purse' } }]);
 });
 
-test('the sides of a named cut keep their names while the system changes', () => {
+test('a named partition’s sides keep their names across topology edits', () => {
   const names = (draft: Scenario, id: string): unknown => {
     const cut = draft.cuts.find((each) => each.id === id)!;
     return cutSides(draft, cut).map(({ hosts, group }) => [
@@ -214,13 +219,13 @@ test('the sides of a named cut keep their names while the system changes', () =>
     ['south', 2],
     [null, 4],
   ]);
-  expect(names(sidesFollowed(mumbai, thane), 'island-city')).toEqual([
+  expect(names(syncCutSides(mumbai, thane), 'island-city')).toEqual([
     ['south', 2],
     ['north', 4],
   ]);
-  // Cables are chosen one by one: on the way from one cut to another nobody may be parted.
+  // Links are selected one at a time, so an intermediate selection may partition nothing.
   const cutting = (before: Scenario, fibres: string[]) =>
-    sidesFollowed(before, withValue(before, ['cuts', 0, 'fibres'], fibres));
+    syncCutSides(before, withValue(before, ['cuts', 0, 'fibres'], fibres));
   const one = cutting(mumbai, ['harbour']);
   expect(names(one, 'island-city')).toEqual([[null, 5]]);
   expect(cutting(one, mumbai.cuts[0]!.fibres)).toEqual(mumbai);
@@ -229,11 +234,11 @@ test('the sides of a named cut keep their names while the system changes', () =>
     [null, 1],
     [null, 4],
   ]);
-  // Groups that are no sides were written so.
-  for (const scenario of SOUND) expect(sidesFollowed(scenario, { ...scenario })).toEqual(scenario);
+  // Groups that the author wrote differently from the actual sides stay unchanged.
+  for (const scenario of SOUND) expect(syncCutSides(scenario, { ...scenario })).toEqual(scenario);
 });
 
-test('three cities begin as far apart as they are, each to be cut off by a key', () => {
+test('the three-city template has the India scenario’s latencies and one partition per city', () => {
   const cities = citiesDraft();
   const india = builtInDraft('india')!;
   for (const { id, latency } of cities.fibres) {
@@ -244,12 +249,12 @@ test('three cities begin as far apart as they are, each to be cut off by a key',
     [1, 2],
     [1, 2],
   ]);
-  // A second cable between two places is another one.
-  const [again] = [usualCable(cities, 'mumbai', 'delhi')];
+  // A second link between the same sites gets a new id.
+  const [again] = [defaultLink(cities, 'mumbai', 'delhi')];
   expect(again).toEqual({ ...cities.fibres[0], id: 'cable-1' });
 });
 
-test('a new cut parts a place that none parts yet, and its sides can be named', () => {
+test('a new partition isolates a site, and its sides can be named', () => {
   for (const scenario of SOUND) {
     const cut = newCut({ ...scenario, cuts: [] })!;
     const [least] = cutSides(scenario, cut);
@@ -262,7 +267,7 @@ test('a new cut parts a place that none parts yet, and its sides can be named', 
   expect(newCut(island)).toBeNull();
 });
 
-test('another law of delay is about as long, whatever it was before', () => {
+test('changing the latency distribution roughly preserves the median', () => {
   const { latency } = smallDraft().fibres[0]!;
   for (const from of LATENCY_KINDS) {
     for (const to of LATENCY_KINDS) {
@@ -282,7 +287,7 @@ test('another law of delay is about as long, whatever it was before', () => {
   }
 });
 
-test('without one of two services everybody uses the other', () => {
+test('removing one of two services moves its clients to the other', () => {
   const { clients, timeline } = RICH;
   const two: Scenario = {
     ...RICH,
@@ -299,20 +304,20 @@ test('without one of two services everybody uses the other', () => {
   }
   expect(withoutService(two, 'shop').timeline).toEqual(timeline);
   expect(problemsOf(withServiceOf(two, clients[0]!.id, 'shop'))).toEqual([]);
-  // The last one stays.
+  // The last service cannot be removed.
   expect(withoutService(RICH, 'main')).toBe(RICH);
 });
 
-test('the places to choose from have a name each, and no two are one', () => {
+test('the selectable places have unique ids', () => {
   const ids = knownPlaces().map(({ id }) => id);
   expect(new Set(ids).size).toBe(ids.length);
   expect(ids).toContain('worli');
   expect(ids).toContain('bengaluru');
 });
 
-test('what is called after a place goes by its new name, too', () => {
+test('renaming a site also renames the hosts, links and region named after it', () => {
   const site = { what: 'site', id: 'delhi' } as const;
-  // As it is typed, letter by letter.
+  // Rename once per keystroke.
   const draft = ['p', 'pu', 'pun', 'pune'].reduce(
     ({ now, id }, to) => ({ now: withName(now, { ...site, id }, to), id: to }),
     { now: citiesDraft(), id: 'delhi' },

@@ -1,4 +1,4 @@
-/** The field's terms, which stay in Latin letters in Hindi. */
+/** Technical terms that stay in Latin script in Hindi. */
 const TERMS = `
   anti-entropy, availability, branch, branches, injected bug, injected bugs, quorum settings, replica inspector, interventions,
   candidate, clock skew, commit index, distribution, majority, consistency models, election timeout, elections,
@@ -11,6 +11,6 @@ const TERMS = `
   .toSorted((a, b) => b.length - a.length);
 const TERM = new RegExp(`\\b(?:${TERMS.join('|')})\\b`, 'gi');
 
-/** Whether a label consists of such terms alone, and so has nothing to translate. */
+/** True if the label consists only of such terms, so there is nothing to translate. */
 export const isOnlyTerms = (text: string): boolean =>
   !/[a-z]/i.test(text.replaceAll(TERM, '')) && /[a-z]/i.test(text);

@@ -1,4 +1,4 @@
-/** Operation records of two keys from numbers: answers are mostly random, intervals always proper. */
+/** Decodes random numbers into a well-formed history on two keys, with mostly random results. */
 import { History } from '../../src/engine/history/recorder.ts';
 import type { OperationRecord } from '../../src/engine/history/history.ts';
 import { operationId } from '../../src/engine/model.ts';

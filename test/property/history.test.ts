@@ -7,10 +7,10 @@ import type { Operation, Reply } from '../../src/engine/model.ts';
 import { operationId } from '../../src/engine/model.ts';
 import { historyOf } from './history-records.ts';
 
-// The work is bounded by the number of runs, not by the clock of a busy machine.
+// Generous timeout: the run count bounds the work, and a busy machine must not fail the test.
 vi.setConfig({ testTimeout: 60_000 });
 
-test('clones of a list share what they have and nothing that comes later', () => {
+test('ChunkedList clones are independent of later pushes and sets', () => {
   const command = fc.oneof(
     fc.record({ kind: fc.constant('push' as const), on: fc.nat(4) }),
     fc.record({ kind: fc.constant('set' as const), on: fc.nat(4), where: fc.nat() }),
@@ -81,7 +81,7 @@ test('a completion in one branch does not show in the other', () => {
   expect(before[0]?.outcome).toBeNull();
 });
 
-test('listeners hear the events that the records tell afterwards, in their order', () => {
+test('listeners receive the same events, in order, as are derived from the records', () => {
   fc.assert(
     fc.property(fc.array(fc.nat(1_000_000), { maxLength: 300 }), (ns) => {
       const recorded = historyOf(ns);
@@ -108,7 +108,7 @@ const end = (op: Operation, reply: Reply): HistoryEvent => {
   return last!;
 };
 
-test('what each outcome asserts to a checker', () => {
+test('each operation outcome maps to the right checker event', () => {
   const seen = { id: 7, data: 200 };
   const id = operationId(0, 0);
   const cas: Operation = { f: 'cas', key: 'wallet', expected: 7, data: 1 };
@@ -118,7 +118,7 @@ test('what each outcome asserts to a checker', () => {
     version: id,
     seen: 7,
   });
-  // A declined update is a read of the version it saw; a declined cas is a failure.
+  // A declined update is a read of the version it saw; a declined CAS is a failure.
   expect(end(PAY, { outcome: 'declined', seen, answeredBy: [] })).toMatchObject({
     type: 'ok',
     f: 'read',
@@ -136,7 +136,7 @@ test('what each outcome asserts to a checker', () => {
   });
 });
 
-test('an operation is invoked once and completed once', () => {
+test('invoking or completing an operation twice throws', () => {
   const history = new History();
   history.invoke(invocation(3, PAY));
   const id = operationId(0, 3);

@@ -1,15 +1,21 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Drawn } from '../../src/engine/kernel/draws.ts';
+import type { RecordedDraw } from '../../src/engine/kernel/random.ts';
 import type { Kernel } from '../../src/engine/kernel/kernel.ts';
 import type { ResolvedIntervention } from '../../src/engine/kernel/spec.ts';
-import { crash, cut, heal, play, restart } from './kernel-stage.ts';
-import type { Act, Askers, PuppetMessage, Stage, Watcher } from './kernel-stage.ts';
+import { crash, cut, heal, startKernel, restart } from './kernel-harness.ts';
+import type {
+  ReplicaScript,
+  ScriptedClients,
+  ScriptedMessage,
+  KernelSetup,
+  LoggingObserver,
+} from './kernel-harness.ts';
 
 const END = 60_000;
 
-/** A replica that gossips, writes, answers clients and pings back: something of everything. */
-const chatter: Act = (state, input, out) => {
+/** A replica that uses every kernel feature: timers, messages, disk writes and client replies. */
+const chatter: ReplicaScript = (state, input, out) => {
   switch (input.kind) {
     case 'started':
       out.setTimer('gossip', 500, 2500);
@@ -21,14 +27,15 @@ const chatter: Act = (state, input, out) => {
       }
       if (input.timer !== 'gossip') break;
       out.persist({ kind: state.steps % 10 === 0 ? 'snapshot' : 'r' }, state.steps % 3 > 0);
-      const message: PuppetMessage = { kind: 'ping', messageClass: 'beat' };
+      const message: ScriptedMessage = { kind: 'ping', messageClass: 'beat' };
       for (let to = 0; to < 3; to++) if (to !== state.self) out.send(to, message);
       out.setTimer('gossip', 500, 2500);
       out.setTimer(`idle/${state.steps}`, 100, 5000);
       break;
     }
     case 'deliver':
-      if ((input.message as PuppetMessage).kind === 'ping') out.send(input.from, { kind: 'pong' });
+      if ((input.message as ScriptedMessage).kind === 'ping')
+        out.send(input.from, { kind: 'pong' });
       out.cancelTimer(`idle/${state.steps - 1}`);
       break;
     case 'invoke':
@@ -56,7 +63,7 @@ const intervention: fc.Arbitrary<ResolvedIntervention> = fc.oneof(
   }),
 );
 
-const stageOf = (seed: number, interventions: readonly ResolvedIntervention[]): Stage => ({
+const setupOf = (seed: number, interventions: readonly ResolvedIntervention[]): KernelSetup => ({
   seed,
   sites: 3,
   fibres: [
@@ -77,7 +84,7 @@ const cases = {
   interventions: fc.array(intervention, { maxLength: 25 }),
 };
 
-/** All that can be told of a kernel at the end of a run. */
+/** Runs the kernel to END and returns its observable state. */
 function finish(kernel: Kernel): unknown {
   kernel.runUntil(END);
   const { events, messages, cuts, replicas } = kernel;
@@ -86,42 +93,45 @@ function finish(kernel: Kernel): unknown {
   return [kernel.traceHash(), kernel.prefixHash(), events, messages, cuts, journals, flights];
 }
 
-test('a clone taken at any moment runs to the same end, and so does the original', () => {
+test('a clone taken at any time ends in the same state as an uninterrupted run', () => {
   fc.assert(
     fc.property(
       fc.record(cases),
       fc.array(when, { maxLength: 4 }),
       ({ seed, interventions }, stops) => {
-        const straight = play(stageOf(seed, interventions));
+        const straight = startKernel(setupOf(seed, interventions));
         const expected = [finish(straight.kernel), straight.watcher.lines, straight.clients.lines];
-        let { kernel } = play(stageOf(seed, interventions));
+        let { kernel } = startKernel(setupOf(seed, interventions));
         for (const stop of stops.toSorted((a, b) => a - b)) {
           kernel.runUntil(stop);
           const left = kernel;
           kernel = kernel.clone();
-          // The one left behind runs ahead: it must not disturb its clone.
+          // Running the original ahead must not affect its clone.
           expect(finish(left)).toEqual(expected[0]);
         }
         expect(finish(kernel)).toEqual(expected[0]);
-        expect(rest(kernel)).toEqual(expected.slice(1));
+        expect(logsOf(kernel)).toEqual(expected.slice(1));
       },
     ),
     { numRuns: 80 },
   );
 });
 
-/** What the observer and the clients of a kernel wrote down. */
-function rest(kernel: Kernel): unknown[] {
-  return [(kernel.observers[0] as Watcher).lines, (kernel.clients as Askers).lines];
+/** Returns the logs of the kernel's observer and clients. */
+function logsOf(kernel: Kernel): unknown[] {
+  return [
+    (kernel.observers[0] as LoggingObserver).lines,
+    (kernel.clients as ScriptedClients).lines,
+  ];
 }
 
-test('however the run is cut into slices, its hash at every instant is the same', () => {
+test('the trace hash does not depend on how the run is sliced', () => {
   fc.assert(
     fc.property(
       fc.record(cases),
       fc.array(when, { maxLength: 30 }),
       ({ seed, interventions }, stops) => {
-        const sliced = play(stageOf(seed, interventions)).kernel;
+        const sliced = startKernel(setupOf(seed, interventions)).kernel;
         const hashes = stops
           .toSorted((a, b) => a - b)
           .map((stop): [number, string] => {
@@ -130,7 +140,7 @@ test('however the run is cut into slices, its hash at every instant is the same'
             return [stop, sliced.traceHash()];
           });
         for (const [stop, hash] of hashes.slice(-3)) {
-          const straight = play(stageOf(seed, interventions)).kernel;
+          const straight = startKernel(setupOf(seed, interventions)).kernel;
           straight.runUntil(stop);
           expect(straight.traceHash()).toBe(hash);
         }
@@ -140,17 +150,17 @@ test('however the run is cut into slices, its hash at every instant is the same'
   );
 });
 
-test('an intervention made during the run is the same as one known from the start', () => {
+test('an intervention added mid-run has the same effect as one scheduled at the start', () => {
   fc.assert(
     fc.property(
       fc.record(cases),
       intervention,
       fc.nat(END),
-      ({ seed, interventions }, hand, lead) => {
-        const known = play(stageOf(seed, [...interventions, hand])).kernel;
-        const { kernel } = play(stageOf(seed, interventions));
-        kernel.runUntil(Math.max(0, hand.at - 1 - (lead % hand.at)));
-        kernel.intervene(hand);
+      ({ seed, interventions }, added, lead) => {
+        const known = startKernel(setupOf(seed, [...interventions, added])).kernel;
+        const { kernel } = startKernel(setupOf(seed, interventions));
+        kernel.runUntil(Math.max(0, added.at - 1 - (lead % added.at)));
+        kernel.intervene(added);
         expect(finish(kernel)).toEqual(finish(known));
       },
     ),
@@ -158,8 +168,8 @@ test('an intervention made during the run is the same as one known from the star
   );
 });
 
-test('a fork that acts differently differs from then on, and only then', () => {
-  const { kernel } = play(stageOf(3, []));
+test('a clone diverges exactly at its own intervention, which does not affect the original', () => {
+  const { kernel } = startKernel(setupOf(3, []));
   kernel.runUntil(30_000);
   const [fork, hash] = [kernel.clone(), kernel.traceHash()];
   fork.intervene(cut(30_001, 0));
@@ -172,9 +182,9 @@ test('a fork that acts differently differs from then on, and only then', () => {
   expect(fork.traceHash()).not.toBe(kernel.traceHash());
 });
 
-test('the trace hash is 16 digits, begins with the prefix hash, and tells seeds apart', () => {
+test('the trace hash has 16 hex digits, starts with the prefix hash, and differs by seed', () => {
   const hashes = Array.from({ length: 50 }, (_, seed) => {
-    const { kernel } = play(stageOf(seed, []));
+    const { kernel } = startKernel(setupOf(seed, []));
     kernel.runUntil(END);
     expect(kernel.traceHash()).toMatch(/^[0-9a-f]{16}$/);
     expect(Number.parseInt(kernel.traceHash().slice(0, 8), 16)).toBe(kernel.prefixHash());
@@ -183,60 +193,65 @@ test('the trace hash is 16 digits, begins with the prefix hash, and tells seeds 
   expect(new Set(hashes).size).toBe(50);
 });
 
-/** Every draw of a run by its key; a key drawn twice must have had one value. */
-function weather(stage: Stage): Map<string, number> {
+/** Records every random draw of a run by key, asserting that a repeated key repeats its value. */
+function recordDraws(stage: KernelSetup): Map<string, number> {
   const draws = new Map<string, number>();
-  const recorder = ({ purpose, key, value }: Drawn): void => {
+  const recorder = ({ purpose, key, value }: RecordedDraw): void => {
     const name = `${purpose} ${key.join(' ')}`;
     expect(draws.get(name) ?? value).toBe(value);
     draws.set(name, value);
   };
-  play({ ...stage, recorder }).kernel.runUntil(END);
+  startKernel({ ...stage, recorder }).kernel.runUntil(END);
   return draws;
 }
 
-test('two runs of a seed are under the same weather, draw by draw, whatever is sent and cut', () => {
-  const quiet: Act = (state, input, out) => {
-    // Answers pings with two pongs, and says nothing else but its gossip.
-    if (input.kind === 'deliver' && (input.message as PuppetMessage).kind === 'ping') {
+test('runs with the same seed draw the same value per key, despite different traffic and faults', () => {
+  const quiet: ReplicaScript = (state, input, out) => {
+    // Like `chatter`, but answers each ping with two pongs.
+    if (input.kind === 'deliver' && (input.message as ScriptedMessage).kind === 'ping') {
       out.send(input.from, { kind: 'pong' });
       out.send(input.from, { kind: 'pong' });
     } else chatter(state, input, out);
   };
-  const first = weather(stageOf(11, []));
-  const second = weather({
-    ...stageOf(11, [cut(20_000, 0), crash(25_000, 2), restart(30_000, 2)]),
+  const first = recordDraws(setupOf(11, []));
+  const second = recordDraws({
+    ...setupOf(11, [cut(20_000, 0), crash(25_000, 2), restart(30_000, 2)]),
     acts: [chatter, quiet, chatter],
   });
   const shared = [...first.keys()].filter((key) => second.has(key));
   expect(shared.length).toBeGreaterThan(200);
   expect(shared.filter((key) => first.get(key) !== second.get(key))).toEqual([]);
   expect(second.size).toBeGreaterThan(shared.length);
-  // Another seed is other weather.
-  const other = weather(stageOf(12, []));
+  // A different seed gives different draws.
+  const other = recordDraws(setupOf(12, []));
   const common = [...first.keys()].filter((key) => other.has(key));
   expect(common.length).toBeGreaterThan(200);
   expect(common.filter((key) => first.get(key) === other.get(key)).length).toBeLessThan(3);
 });
 
-test('no two messages of a run share their weather, however a chain branches and meets again', () => {
+test('no two messages share a latency draw, however their causal chains branch and merge', () => {
   const keys: string[] = [];
-  const recorder = ({ purpose, key }: Drawn): void => {
+  const recorder = ({ purpose, key }: RecordedDraw): void => {
     if (purpose === 'latency') keys.push(key.join(' '));
   };
-  /** Each message makes its receiver send three, two of them of one class, to both others: four hops. */
-  const flood: Act = (state, input, out) => {
+  /** For four hops, each receiver sends three messages (two of the same class) to both peers. */
+  const flood: ReplicaScript = (state, input, out) => {
     const hops = input.kind === 'deliver' ? Number(input.message.kind) : 0;
     if (input.kind === 'started' ? state.self > 0 : hops === 4) return;
     for (const messageClass of ['copy', 'copy', 'vote'] as const) {
-      const message: PuppetMessage = { kind: String(hops + 1), messageClass };
+      const message: ScriptedMessage = { kind: String(hops + 1), messageClass };
       for (let to = 0; to < 3; to++) if (to !== state.self) out.send(to, message);
     }
   };
-  const fibres = stageOf(4, []).fibres!.map(([a, b, latency]) => [a, b, latency] as const);
-  const { kernel } = play({ ...stageOf(4, []), fibres, acts: [flood, flood, flood], recorder });
+  const fibres = setupOf(4, []).fibres!.map(([a, b, latency]) => [a, b, latency] as const);
+  const { kernel } = startKernel({
+    ...setupOf(4, []),
+    fibres,
+    acts: [flood, flood, flood],
+    recorder,
+  });
   kernel.runUntil(END);
-  // 6 + 36 + 216 + 1296 messages, some over two fibres.
+  // 6 + 36 + 216 + 1296 messages, some crossing two links.
   expect(kernel.messages.sent).toBe(1554);
   expect(new Set(keys).size).toBe(keys.length);
 });

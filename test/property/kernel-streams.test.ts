@@ -1,61 +1,75 @@
-/** What TCP does for messages that are lost (kernel/streams.ts): two hosts a millisecond apart. */
+/** TCP-style retransmission (kernel/streams.ts), between two hosts 1 ms apart. */
 import { expect, test } from 'vitest';
 import { hashIntegers } from '../../src/engine/causality/hash.ts';
-import { crash, cut, heal, idle, lines, loses, play, restart, sender } from './kernel-stage.ts';
-import type { Act, Stage } from './kernel-stage.ts';
+import {
+  crash,
+  cut,
+  heal,
+  idle,
+  lines,
+  loses,
+  startKernel,
+  restart,
+  sender,
+} from './kernel-harness.ts';
+import type { ReplicaScript, KernelSetup } from './kernel-harness.ts';
 
-/** What happens on the way, without the steps. */
-const told = (stage: Partial<Stage> & { readonly acts: readonly Act[] }, until = 20_000_000) =>
-  lines({ inStreams: true, ...stage }, until).filter((line) => !line.includes(' steps '));
+/** Runs the kernel with streams enabled and returns its log without the step lines. */
+const eventLines = (
+  stage: Partial<KernelSetup> & { readonly acts: readonly ReplicaScript[] },
+  until = 20_000_000,
+) => lines({ inStreams: true, ...stage }, until).filter((line) => !line.includes(' steps '));
 
-/** Everything that enters the fibre from 500 to `until` is lost. */
+/** Drops every message that enters the link between 500 µs and `until`. */
 const lossy = (until: number) => [loses(500, 0, true), loses(until, 0, false)];
 
-test('a lost message leaves again after a round trip and 200 ms, then after twice as long', () => {
+test('a lost message is retransmitted after a round trip plus 200 ms, with the timeout doubling', () => {
   const acts = [sender(1, 1000), idle];
-  const [sent, lost, ...rest] = told({ acts, interventions: lossy(2000) });
+  const [sent, lost, ...rest] = eventLines({ acts, interventions: lossy(2000) });
   expect(sent).toBe('1000 0 sends m1000 to 1');
   expect(lost).toContain('m1000 is lost, and leaves again at 203000');
   expect(rest).toEqual(['204000 1 gets m1000 from 0']);
-  const twice = told({ acts, interventions: lossy(204_000) });
+  const twice = eventLines({ acts, interventions: lossy(204_000) });
   expect(twice[2]).toContain('m1000 is lost, and leaves again at 607000');
   expect(twice[3]).toBe('608000 1 gets m1000 from 0');
 });
 
-test('what is sent after it waits for it, and lets its sender know sooner', () => {
+test('later messages wait behind a lost one and trigger a fast retransmit', () => {
   const acts = [sender(1, 1000, 5000, 5500), sender(0, 5000)];
-  const lost = told({ acts, interventions: lossy(2000) }).filter((line) => !line.includes('sends'));
+  const lost = eventLines({ acts, interventions: lossy(2000) }).filter(
+    (line) => !line.includes('sends'),
+  );
   expect(lost.slice(1)).toEqual([
-    // The other way is another connection.
+    // The reverse direction is a separate connection.
     '6000 0 gets m5000 from 1',
-    // It came at 6000, and word of it was back at 7000.
+    // m5000 arrived at 6000, so the sender learned of the gap at 7000.
     '8000 1 gets m1000 from 0',
     '8000 1 gets m5000 from 0',
     '8000 1 gets m5500 from 0',
   ]);
 });
 
-test('packets may have changed places: nothing leaves again within a round trip and a quarter', () => {
+test('a fast retransmit waits at least 1.25 round trips, to allow for reordering', () => {
   const acts = [sender(1, 1000, 1100), idle];
-  expect(told({ acts, interventions: lossy(1050) }).slice(-2)).toEqual([
+  expect(eventLines({ acts, interventions: lossy(1050) }).slice(-2)).toEqual([
     '4500 1 gets m1000 from 0',
     '4500 1 gets m1100 from 0',
   ]);
 });
 
-test('of two that are lost each is sent again, and they come in order', () => {
+test('two lost messages are both retransmitted and delivered in order', () => {
   const acts = [sender(1, 1000, 1200, 9000), idle];
-  expect(told({ acts, interventions: lossy(2000) }).slice(-3)).toEqual([
+  expect(eventLines({ acts, interventions: lossy(2000) }).slice(-3)).toEqual([
     '12000 1 gets m1000 from 0',
     '12000 1 gets m1200 from 0',
     '12000 1 gets m9000 from 0',
   ]);
 });
 
-test('what meets a cut on its second way is dead, and what had come behind it comes in', () => {
+test('a retransmission that hits a cut link is dropped, releasing the messages behind it', () => {
   const acts = [sender(1, 1000, 5000), idle];
   const interventions = [...lossy(2000), cut(6500, 0), heal(300_000, 0)];
-  expect(told({ acts, interventions }).slice(-4)).toEqual([
+  expect(eventLines({ acts, interventions }).slice(-4)).toEqual([
     '6500 fibre 0 cut',
     '7500 m1000 dies of cut on 0 at 500',
     '7500 1 gets m5000 from 0',
@@ -63,9 +77,9 @@ test('what meets a cut on its second way is dead, and what had come behind it co
   ]);
 });
 
-test('after a message has met a cut on its second way, later ones come as ever', () => {
+test('later messages are delivered normally after a retransmission hits a cut link', () => {
   const acts = [sender(1, 1000, 400_000), idle];
-  const seen = told({
+  const seen = eventLines({
     sites: 3,
     fibres: [
       [0, 1, 1000],
@@ -79,25 +93,25 @@ test('after a message has met a cut on its second way, later ones come as ever',
   expect(seen.at(-1)).toBe('402000 1 gets m400000 from 0');
 });
 
-test('a machine that crashes sends nothing again, not even once it is back', () => {
+test('a crashed sender does not retransmit, even after a restart', () => {
   const acts = [sender(1, 1000), idle];
   const interventions = [...lossy(2000), crash(3000, 0), restart(4000, 0)];
-  const seen = told({ acts, interventions }, 900_000);
+  const seen = eventLines({ acts, interventions }, 900_000);
   expect(seen).toContain('3000 m1000 dies of loss on -1 at -1');
-  // That is the one it sends in its second life.
+  // This m1000 is a new message, sent after the restart.
   expect(seen.filter((line) => line.includes('gets'))).toEqual(['6000 1 gets m1000 from 0']);
 });
 
-test('what waits at a machine that crashes is gone, what it waited for is not', () => {
+test('a receiver’s crash drops its buffered message but not the pending retransmission', () => {
   const acts = [sender(1, 1000, 5000), idle];
   const interventions = [...lossy(2000), crash(6500, 1), restart(6600, 1)];
-  const seen = told({ acts, interventions });
+  const seen = eventLines({ acts, interventions });
   expect(seen).toContain('6500 m5000 dies of down on -1 at -1');
   expect(seen.filter((line) => line.includes('gets'))).toEqual(['8000 1 gets m1000 from 0']);
 });
 
-test('a message is given up once nothing has come through for 5 s', () => {
-  const { kernel, watcher } = play({
+test('retransmission gives up after 5 s without progress', () => {
+  const { kernel, watcher } = startKernel({
     sites: 2,
     fibres: [[0, 1, 1000]],
     inStreams: true,
@@ -106,21 +120,21 @@ test('a message is given up once nothing has come through for 5 s', () => {
   });
   kernel.runUntil(60_000_000);
   const lost = watcher.lines.filter((line) => line.includes('lost'));
-  // After 0.2, 0.6, 1.4 and 3 s; the next time would be after 6.2 s.
+  // Retries at 0.2, 0.6, 1.4 and 3 s; the next would be at 6.2 s.
   expect(lost).toHaveLength(4);
   expect(watcher.lines.at(-1)).toContain('m1000 dies of loss on 0');
   expect(kernel.flights(0)).toEqual([]);
   expect(kernel.messages).toEqual({ sent: 5, delivered: 0, lost: 5 });
 });
 
-test('a client’s request and its answer are sent again as well', () => {
-  const answer: Act = (_state, input, out) => {
+test('a lost client request is retransmitted and answered', () => {
+  const answer: ReplicaScript = (_state, input, out) => {
     if (input.kind !== 'invoke') return;
     out.respond(input.request.id, { outcome: 'ok', answeredBy: [] });
   };
-  const stage: Partial<Stage> = { clientSites: [1], acts: [answer], hostSites: [0] };
+  const stage: Partial<KernelSetup> = { clientSites: [1], acts: [answer], hostSites: [0] };
   const ask = { kind: 'invoke', at: 1000, client: 0, act: { slot: 0, id: 7 } } as const;
-  const { clients, kernel } = play({
+  const { clients, kernel } = startKernel({
     sites: 2,
     fibres: [[0, 1, 1000]],
     inStreams: true,
@@ -129,36 +143,38 @@ test('a client’s request and its answer are sent again as well', () => {
     interventions: [ask, ...lossy(2000)],
   });
   kernel.runUntil(1_000_000);
-  // 10 us of access at its end of either way.
+  // Includes 10 µs of client access latency each way.
   expect(clients.lines.at(-1)).toBe('205040 0 hears ok  to 7');
 });
 
-test('datagrams are lost for good, and without a loss there is no difference at all', () => {
+test('datagrams are not retransmitted, and without random loss streams give the same trace', () => {
   const acts = [sender(1, 1000, 5000), sender(0, 1000)];
   const interventions = lossy(2000);
-  const gone = told({ acts, interventions, inStreams: false });
+  const gone = eventLines({ acts, interventions, inStreams: false });
   expect(gone.filter((line) => line.includes('gets'))).toEqual(['6000 1 gets m5000 from 0']);
   const stage = { sites: 2, fibres: [[0, 1, 1000]] as const, acts, interventions: [cut(1500, 0)] };
-  const [one, other] = [true, false].map((inStreams) => play({ ...stage, inStreams }).kernel);
+  const [one, other] = [true, false].map(
+    (inStreams) => startKernel({ ...stage, inStreams }).kernel,
+  );
   for (const kernel of [one!, other!]) kernel.runUntil(1_000_000);
   expect(one!.traceHash()).toBe(other!.traceHash());
 });
 
-test('what a crashed machine had on its way is not sent again if it is lost afterwards', () => {
+test('a message lost after its sender crashed is not retransmitted', () => {
   const acts = [sender(1, 1000), idle];
-  const seen = told({ acts, interventions: [...lossy(2000), crash(1001, 0)] });
+  const seen = eventLines({ acts, interventions: [...lossy(2000), crash(1001, 0)] });
   expect(seen.at(-1)).toContain('m1000 dies of loss on 0');
 });
 
-test('all that waits at a machine that crashes is gone', () => {
+test('a receiver’s crash drops all of its buffered messages', () => {
   const acts = [sender(1, 1000, 5000, 5300, 5400), idle];
   const interventions = [...lossy(2000), crash(6600, 1), restart(6700, 1)];
-  const seen = told({ acts, interventions });
+  const seen = eventLines({ acts, interventions });
   expect(seen.filter((line) => line.includes('dies of down'))).toHaveLength(3);
   expect(seen.filter((line) => line.includes('gets'))).toEqual(['8000 1 gets m1000 from 0']);
 });
 
-test('whatever is lost, each message comes once and in the order it was sent', () => {
+test('under random loss, each message is delivered exactly once and in order', () => {
   let lost = 0;
   for (let seed = 1; seed <= 200; seed++) {
     const drawn = (index: number, below: number): number => hashIntegers([seed, index]) % below;
@@ -166,7 +182,7 @@ test('whatever is lost, each message comes once and in the order it was sent', (
     const sent = [...new Set(times)].toSorted((a, b) => a - b);
     const from = drawn(100, 400_000);
     const loss = { kind: 'set', what: 'loss', index: 0 } as const;
-    const seen = told({
+    const seen = eventLines({
       seed,
       acts: [sender(1, ...sent), idle],
       interventions: [

@@ -5,25 +5,25 @@ import { Timers } from '../../src/engine/kernel/timers.ts';
 import { Replica } from '../../src/engine/kernel/replica.ts';
 import { FibreNetwork } from '../../src/engine/network/fibre-network.ts';
 import {
-  Askers,
+  ScriptedClients,
   at,
   crash,
   cut,
   idle,
   lines,
-  play,
-  puppets,
+  startKernel,
+  scriptedProtocol,
   record,
   restart,
   sender,
-} from './kernel-stage.ts';
-import type { Act } from './kernel-stage.ts';
+} from './kernel-harness.ts';
+import type { ReplicaScript } from './kernel-harness.ts';
 
 const DISK = { kind: 'constant', micros: 500 } as const;
 
-test('replicas start at time 0 in slot order, by their own clocks', () => {
+test('replicas start at time 0 in slot order and see their host’s clock offset', () => {
   const clocks: number[] = [];
-  const act: Act = (state, input) => void clocks.push(state.self, input.now);
+  const act: ReplicaScript = (state, input) => void clocks.push(state.self, input.now);
   expect(lines({ acts: [act, act], clockOffset: -70 })).toEqual([
     '0 0 steps started',
     '0 1 steps started',
@@ -31,7 +31,7 @@ test('replicas start at time 0 in slot order, by their own clocks', () => {
   expect(clocks).toEqual([0, -70, 1, -70]);
 });
 
-test('effects after a waiting record leave once the disk has it; timers act and inputs come at once', () => {
+test('sends after a persist wait for the sync; timers and inputs do not', () => {
   const first = at({
     100: (_state, _input, out) => {
       out.send(1, record('before'));
@@ -42,7 +42,7 @@ test('effects after a waiting record leave once the disk has it; timers act and 
     },
     300: (_state, _input, out) => out.send(1, record('later')),
   });
-  const act: Act = (state, input, out) => {
+  const act: ReplicaScript = (state, input, out) => {
     if (input.kind !== 'timeout' || input.timer !== 'soon') first(state, input, out);
   };
   expect(lines({ acts: [act, idle], disk: DISK }).slice(2)).toEqual([
@@ -60,7 +60,7 @@ test('effects after a waiting record leave once the disk has it; timers act and 
     '1600 1 gets later from 0',
     '1600 1 steps deliver',
   ]);
-  // Without a disk everything leaves at once, in the order recorded.
+  // Without a disk, all effects apply immediately, in the order emitted.
   expect(lines({ acts: [act, idle] }).slice(3, 6)).toEqual([
     '100 0 sends before to 1',
     '100 0 sends after to 1',
@@ -68,13 +68,13 @@ test('effects after a waiting record leave once the disk has it; timers act and 
   ]);
 });
 
-test('an answer waits for the disk like a message', () => {
-  const act: Act = (_state, input, out) => {
+test('a client reply waits for the sync, like a message', () => {
+  const act: ReplicaScript = (_state, input, out) => {
     if (input.kind !== 'invoke') return;
     out.persist(record('r'));
     out.respond(input.request.id, { outcome: 'ok', answeredBy: [0] });
   };
-  const { kernel, clients } = play({
+  const { kernel, clients } = startKernel({
     sites: 1,
     acts: [act],
     disk: DISK,
@@ -85,9 +85,9 @@ test('an answer waits for the disk like a message', () => {
   expect(clients.lines.at(-1)).toBe('620 0 hears ok  to 5');
 });
 
-test('one sync covers all that was appended before it began, of all replicas of the host', () => {
+test('one sync covers all records appended before it started', () => {
   const write =
-    (name: string): Act =>
+    (name: string): ReplicaScript =>
     (_state, _input, out) => {
       out.persist(record(name));
       out.send(1, record(name));
@@ -97,14 +97,14 @@ test('one sync covers all that was appended before it began, of all replicas of 
   expect(sends).toEqual(['600 0 sends a to 1', '1100 0 sends b to 1', '1100 0 sends c to 1']);
 });
 
-test('a record without wait holds nothing back, and a crash before its sync loses it', () => {
+test('a persist without wait does not delay sends, and a crash before its sync loses it', () => {
   const act = at({
     100: (_state, _input, out) => {
       out.persist(record('r'), false);
       out.send(1, record('m'));
     },
   });
-  const { kernel, watcher } = play({
+  const { kernel, watcher } = startKernel({
     sites: 2,
     fibres: [[0, 1, 1000]],
     acts: [act, idle],
@@ -117,9 +117,9 @@ test('a record without wait holds nothing back, and a crash before its sync lose
   expect(kernel.replicas[0]!.journal).toEqual([]);
 });
 
-test('a crash keeps the synced prefix only, drops what waited, and a restart boots from the journal', () => {
+test('a crash drops unsynced records and waiting sends, and a restart boots from the synced journal', () => {
   const booted: unknown[] = [];
-  const act: Act = (state, input, out) => {
+  const act: ReplicaScript = (state, input, out) => {
     if (input.kind === 'started')
       booted.push(
         state.booted.map(({ kind }) => kind),
@@ -134,7 +134,7 @@ test('a crash keeps the synced prefix only, drops what waited, and a restart boo
         o.persist(record('b'));
         o.send(1, record('never'));
       },
-      // Appended where the lost record was: what waited for that one must not leave now.
+      // Reuses the lost record's journal position, which must not release the dropped send.
       4000: (_s, _i, o) => {
         o.persist(record('c'));
         o.send(1, record('again'));
@@ -158,7 +158,7 @@ test('a crash keeps the synced prefix only, drops what waited, and a restart boo
   ]);
 });
 
-test('after a restart nothing waits for a record that the crash has lost', () => {
+test('after a restart, sends do not wait for a record lost in the crash', () => {
   const act = at({
     100: (_state, _input, out) => out.persist(record('lost')),
     3000: (_state, _input, out) => out.send(1, record('free')),
@@ -169,7 +169,7 @@ test('after a restart nothing waits for a record that the crash has lost', () =>
   );
 });
 
-test('whenever the crash comes, exactly what a finished sync covered survives', () => {
+test('exactly the records covered by a completed sync survive a crash at any time', () => {
   const instants = fc.uniqueArray(fc.integer({ min: 1, max: 5000 }), {
     minLength: 1,
     maxLength: 15,
@@ -182,25 +182,25 @@ test('whenever the crash comes, exactly what a finished sync covered survives', 
       (times, crashAt, wait) => {
         const sorted = times.toSorted((a, b) => a - b);
         const plan = Object.fromEntries(
-          sorted.map((time): [number, Act] => [
+          sorted.map((time): [number, ReplicaScript] => [
             time,
             (_s, _i, out) => out.persist(record(`r${time}`), wait),
           ]),
         );
-        const { kernel } = play({
+        const { kernel } = startKernel({
           sites: 1,
           acts: [at(plan)],
           disk: DISK,
           interventions: [crash(crashAt, 0)],
         });
         kernel.runUntil(20_000);
-        // Group commit by hand: a sync begins with the first record it finds, or when the last ended.
-        let kept = 0;
-        for (let begin = sorted[0]!; begin + 500 < crashAt && kept < sorted.length;) {
-          kept = sorted.filter((time) => time <= begin).length;
-          begin = Math.max(begin + 500, sorted[kept] ?? Infinity);
+        // Model of group commit: a sync starts at the next record, or when the previous sync ends.
+        let durable = 0;
+        for (let begin = sorted[0]!; begin + 500 < crashAt && durable < sorted.length;) {
+          durable = sorted.filter((time) => time <= begin).length;
+          begin = Math.max(begin + 500, sorted[durable] ?? Infinity);
         }
-        const survived = sorted.slice(0, kept).map((time) => `r${time}`);
+        const survived = sorted.slice(0, durable).map((time) => `r${time}`);
         expect(kernel.replicas[0]!.journal.map(({ kind }) => kind)).toEqual(survived);
         expect(kernel.replicas[0]!.up).toBe(false);
       },
@@ -209,13 +209,18 @@ test('whenever the crash comes, exactly what a finished sync covered survives', 
   );
 });
 
-test('a synced snapshot drops what precedes it; one lost in a crash does not', () => {
+test('a snapshot truncates the journal only once it is synced', () => {
   const write =
-    (...names: string[]): Act =>
+    (...names: string[]): ReplicaScript =>
     (_state, _input, out) =>
       names.forEach((name) => out.persist(record(name)));
   const act = at({ 100: write('a', 'b', 'snapshot', 'c'), 2000: write('d', 'snapshot', 'e') });
-  const { kernel } = play({ sites: 1, acts: [act], disk: DISK, interventions: [crash(2400, 0)] });
+  const { kernel } = startKernel({
+    sites: 1,
+    acts: [act],
+    disk: DISK,
+    interventions: [crash(2400, 0)],
+  });
   const journal = (t: number): string[] => {
     kernel.runUntil(t);
     return kernel.replicas[0]!.journal.map(({ kind }) => kind);
@@ -227,7 +232,7 @@ test('a synced snapshot drops what precedes it; one lost in a crash does not', (
   expect(journal(2400)).toEqual(['snapshot', 'c']);
 });
 
-test('effects still wait for the right record after a snapshot has shortened the journal', () => {
+test('sends wait for the right record after a snapshot has truncated the journal', () => {
   const act = at({
     100: (_state, _input, out) =>
       ['a', 'b', 'snapshot'].forEach((name) => out.persist(record(name))),
@@ -239,11 +244,11 @@ test('effects still wait for the right record after a snapshot has shortened the
   expect(lines({ acts: [act, idle], disk: DISK })).toContain('2500 0 sends m to 1');
 });
 
-test('a host crashes with all its replicas, of every service', () => {
+test('a host crash takes down its replicas of every service', () => {
   const network = new FibreNetwork({ sites: 1, fibres: [], detectionDelay: 0 });
   const service = (id: string) => ({
     id,
-    protocol: puppets,
+    protocol: scriptedProtocol,
     replicas: [0, 1].map((host) => ({ host, config: { act: idle } })),
   });
   const kernel = new Kernel({
@@ -251,7 +256,7 @@ test('a host crashes with all its replicas, of every service', () => {
     services: [service('one'), service('two')],
     hosts: [0, 1].map(() => ({ site: 0, disk: null, clockOffset: 0 })),
     network,
-    clients: new Askers(),
+    clients: new ScriptedClients(),
     access: [],
     observers: [],
     interventions: [crash(10, 1), restart(20, 1)],
@@ -271,7 +276,7 @@ test('a host crashes with all its replicas, of every service', () => {
   ]);
 });
 
-test('a timer fires once, at the deadline it was last given, and not when cancelled', () => {
+test('a timer fires once at its latest deadline, and never if cancelled', () => {
   const change = fc.record({
     time: fc.integer({ min: 1, max: 500 }),
     timer: fc.constantFrom('election', 'beat', 'once/1'),
@@ -280,7 +285,7 @@ test('a timer fires once, at the deadline it was last given, and not when cancel
   const script = fc.uniqueArray(change, { selector: ({ time }) => time, maxLength: 40 });
   fc.assert(
     fc.property(script, (changes) => {
-      const plan = changes.map(({ time, timer, wait }): [number, Act] => [
+      const plan = changes.map(({ time, timer, wait }): [number, ReplicaScript] => [
         time,
         (_state, _input, out) => {
           if (wait === null) out.cancelTimer(timer);
@@ -288,13 +293,13 @@ test('a timer fires once, at the deadline it was last given, and not when cancel
         },
       ]);
       const fired: string[] = [];
-      const act: Act = (state, input, out) => {
+      const act: ReplicaScript = (state, input, out) => {
         if (input.kind === 'timeout' && !input.timer.startsWith('at/')) {
           fired.push(`${input.now} ${input.timer}`);
         } else at(Object.fromEntries(plan))(state, input, out);
       };
-      play({ sites: 1, acts: [act] }).kernel.runUntil(2000);
-      // By hand. At equal instants either may come first: a change there is left out of the script.
+      startKernel({ sites: 1, acts: [act] }).kernel.runUntil(2000);
+      // Reference model. Scripts that change a timer exactly at its deadline are ambiguous and skipped.
       const expected: string[] = [];
       let ambiguous = false;
       for (const timer of ['election', 'beat', 'once/1']) {
@@ -315,9 +320,9 @@ test('a timer fires once, at the deadline it was last given, and not when cancel
   );
 });
 
-test('setting a timer later costs no queue operation', () => {
+test('postponing a timer adds no event to the queue', () => {
   const timers = new Timers();
-  const replica = new Replica(0, 0, 0, 0, puppets, {});
+  const replica = new Replica(0, 0, 0, 0, scriptedProtocol, {});
   const queued: number[] = [];
   const queue = (at: number): void => void queued.push(at);
   for (let now = 0; now < 1000; now++) timers.set(timers.of(replica, 'election'), now + 150, queue);
@@ -327,9 +332,9 @@ test('setting a timer later costs no queue operation', () => {
   expect(timers.ring(1149, 0, [replica], queue)).toMatchObject({ name: 'election', firings: 1 });
 });
 
-test('timeouts are drawn from the whole of [min, max], anew each time and for each replica', () => {
-  const act: Act = (_state, _input, out) => out.setTimer('election', 150, 300);
-  const { kernel, watcher } = play({ sites: 2, acts: [act, act], hostSites: [0, 1] });
+test('timeouts are drawn across [min, max], independently per firing and per replica', () => {
+  const act: ReplicaScript = (_state, _input, out) => out.setTimer('election', 150, 300);
+  const { kernel, watcher } = startKernel({ sites: 2, acts: [act, act], hostSites: [0, 1] });
   kernel.runUntil(200_000);
   const times = [0, 1].map((slot) =>
     watcher.lines.filter((line) => line.includes(` ${slot} steps timeout`)).map(Number.parseFloat),
@@ -338,14 +343,14 @@ test('timeouts are drawn from the whole of [min, max], anew each time and for ea
   for (const list of waits) {
     expect(Math.min(...list)).toBeGreaterThanOrEqual(150);
     expect(Math.max(...list)).toBeLessThanOrEqual(300);
-    // 151 values, some 890 draws: nearly all are seen.
+    // About 890 draws over 151 values hit nearly all of them.
     expect(new Set(list).size).toBeGreaterThan(140);
   }
   expect(waits[0]).not.toEqual(waits[1]);
 });
 
-test('interventions come before the events of their microsecond, in list order', () => {
-  const { kernel, watcher, clients } = play({
+test('interventions run in list order, before other events of the same microsecond', () => {
+  const { kernel, watcher, clients } = startKernel({
     sites: 2,
     fibres: [[0, 1, 1000]],
     acts: [sender(1, 100, 200), idle],
@@ -357,7 +362,7 @@ test('interventions come before the events of their microsecond, in list order',
     ],
   });
   kernel.runUntil(150);
-  // The user's come after the scenario's.
+  // Interventions added mid-run follow the scenario's at the same time.
   kernel.intervene({ kind: 'invoke', at: 200, client: 0, act: { slot: 0, id: 2 } });
   kernel.intervene(restart(200, 0));
   expect(kernel.nextAt()).toBe(200);
@@ -381,8 +386,8 @@ test('interventions come before the events of their microsecond, in list order',
   ]);
 });
 
-test('acting in the past, and running or starting out of turn, are errors', () => {
-  const { kernel } = play({ sites: 1, acts: [idle] });
+test('intervening in the past or starting twice throws', () => {
+  const { kernel } = startKernel({ sites: 1, acts: [idle] });
   kernel.runUntil(100);
   expect(() => kernel.intervene(crash(100, 0))).toThrow(RangeError);
   expect(() => kernel.start()).toThrow('started already');
@@ -390,8 +395,8 @@ test('acting in the past, and running or starting out of turn, are errors', () =
   expect(kernel.nextAt()).toBe(Infinity);
 });
 
-test('client alarms ring when asked', () => {
-  const { kernel, clients } = play({
+test('a client alarm fires at the requested time', () => {
+  const { kernel, clients } = startKernel({
     sites: 1,
     acts: [idle],
     clientSites: [0],

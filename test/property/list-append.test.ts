@@ -1,11 +1,11 @@
-/** Transactions on lists: right where there is an order, and wrong by name where there is none. */
+/** The list-append checker accepts serializable histories and names the anomaly in others. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isolationOf } from '../../src/engine/checker/serial/judge.ts';
 import { Lists } from '../../src/engine/checker/serial/list-append.ts';
-import type { Step, Transaction } from '../../src/engine/checker/steps.ts';
+import type { MicroOperation, RecordedTransaction } from '../../src/engine/checker/steps.ts';
 
-const judge = (transactions: readonly Transaction[]) =>
+const judge = (transactions: readonly RecordedTransaction[]) =>
   isolationOf(transactions, new Lists(transactions, {}));
 
 interface Plan {
@@ -28,25 +28,25 @@ const plans = fc.array(
   { minLength: 1, maxLength: 30 },
 );
 
-/** What a database with one order of all gives: each takes effect at one moment between its two events. */
-function carriedOut(all: readonly Plan[]): Transaction[] {
+/** Executes plans on a strictly serializable store: each takes effect between its call and its end. */
+function execute(all: readonly Plan[]): RecordedTransaction[] {
   const lists = new Map<string, number[]>();
   const free = new Map<number, number>();
   let element = 0;
   const begun = all.map((plan, i) => {
-    // Begins at odd moments, ends at even ones: no two at once.
+    // Calls are at odd times and completions at even times, so the two never tie.
     const call = Math.max(2 * i + 1, (free.get(plan.process) ?? 0) + 1);
     const end = call + 2 * plan.lasts - 1;
     free.set(plan.process, end);
     return { plan, call, end, at: call + plan.lasts / 2 + i / 1000 };
   });
-  const done = new Map<object, readonly Step[]>();
+  const done = new Map<object, readonly MicroOperation[]>();
   for (const each of begun.toSorted((a, b) => a.at - b.at)) {
     const { steps, outcome } = each.plan;
     const own = new Map(lists);
     done.set(
       each,
-      steps.map(([isRead, key]): Step => {
+      steps.map(([isRead, key]): MicroOperation => {
         const list = own.get(key) ?? [];
         if (isRead) return { f: 'r', key, value: list };
         own.set(key, [...list, ++element]);
@@ -75,21 +75,24 @@ function carriedOut(all: readonly Plan[]): Transaction[] {
     });
 }
 
-test('what came of one order of all is never blamed', () => {
+test('reports no anomaly in a strictly serializable history', () => {
   fc.assert(
     fc.property(plans, (all) => {
-      expect(judge(carriedOut(all))).toEqual({ anomalies: [], holds: 'strict-serializable' });
+      expect(judge(execute(all))).toEqual({ anomalies: [], holds: 'strict-serializable' });
     }),
     { numRuns: 500 },
   );
 });
 
-/** Whether some order of them, which keeps what must come first, gives these answers. */
+/** True if some serial order that respects `isFirst` explains the reads. */
 function hasOrder(
-  all: readonly Transaction[],
-  isFirst: (a: Transaction, b: Transaction) => boolean,
+  all: readonly RecordedTransaction[],
+  isFirst: (a: RecordedTransaction, b: RecordedTransaction) => boolean,
 ): boolean {
-  const place = (left: readonly Transaction[], lists: ReadonlyMap<string, readonly unknown[]>) =>
+  const place = (
+    left: readonly RecordedTransaction[],
+    lists: ReadonlyMap<string, readonly unknown[]>,
+  ) =>
     left.every(({ type }) => type === 'info') ||
     left.some((next): boolean => {
       if (left.some((other) => other !== next && isFirst(other, next))) return false;
@@ -110,15 +113,15 @@ function hasOrder(
   );
 }
 
-test('says of each level what trying every order says', () => {
+test('agrees with brute force on the strongest serializability level', () => {
   const counts = new Map<string, number>();
   fc.assert(
     fc.property(
       plans.filter(({ length }) => length <= 6),
       fc.array(fc.tuple(fc.nat(), fc.nat(), fc.nat()), { maxLength: 3 }),
       (plan, changes) => {
-        const all = carriedOut(plan);
-        // Some answers become others that a database might give: a shorter list, or another's.
+        const all = execute(plan);
+        // Corrupt some reads plausibly: substitute another read's list, or a prefix of it.
         for (const [which, what, how] of changes) {
           const reads = all.flatMap(({ steps }) => steps.filter(({ f }) => f === 'r'));
           const read = reads[which % Math.max(1, reads.length)] as { value: unknown } | undefined;
@@ -127,8 +130,8 @@ test('says of each level what trying every order says', () => {
           const list = other.value as unknown[];
           read.value = how % 3 === 0 ? other.value : list.slice(0, how % (list.length + 1));
         }
-        const inTime = (a: Transaction, b: Transaction): boolean => a.end < b.call;
-        const bySession = (a: Transaction, b: Transaction): boolean =>
+        const inTime = (a: RecordedTransaction, b: RecordedTransaction): boolean => a.end < b.call;
+        const bySession = (a: RecordedTransaction, b: RecordedTransaction): boolean =>
           a.process === b.process && inTime(a, b);
         const { holds, anomalies } = judge(all);
         const strongest = hasOrder(all, inTime)
@@ -138,8 +141,8 @@ test('says of each level what trying every order says', () => {
             : hasOrder(all, () => false)
               ? 'serializable'
               : 'less';
-        const said = ['strict-serializable', 'strong-session-serializable', 'serializable'];
-        const name = said.includes(holds ?? '') ? holds : 'less';
+        const levels = ['strict-serializable', 'strong-session-serializable', 'serializable'];
+        const name = levels.includes(holds ?? '') ? holds : 'less';
         counts.set(strongest, (counts.get(strongest) ?? 0) + 1);
         expect([name, anomalies.length > 0]).toEqual([
           strongest,
@@ -152,10 +155,14 @@ test('says of each level what trying every order says', () => {
   expect(counts.size).toBe(4);
 });
 
-type Told = readonly (readonly ['r' | 'append', string, unknown])[];
+type MicroOps = readonly (readonly ['r' | 'append', string, unknown])[];
 
-/** Anomalies that hold whatever the clock says, each told by those who made it, and what it leaves. */
-const PLANTED: readonly (readonly [name: string, holds: string | null, told: readonly Told[]])[] = [
+/** Anomalies that do not depend on timing: name, strongest level that still holds, transactions. */
+const PLANTED: readonly (readonly [
+  name: string,
+  holds: string | null,
+  told: readonly MicroOps[],
+])[] = [
   ['thin-air', null, [[['r', 'p', [1]]]]],
   ['duplicate-elements', null, [[['append', 'p', 1]], [['r', 'p', [1, 1]]]]],
   [
@@ -269,18 +276,18 @@ const PLANTED: readonly (readonly [name: string, holds: string | null, told: rea
   ],
 ];
 
-/** Elle names these, too: they are part of the same pattern. */
+/** Further anomalies that Elle reports for the same pattern. */
 const ALSO: Readonly<Record<string, readonly string[]>> = {
   G1b: ['G-single'],
   'lost-update': ['G2-item'],
 };
 
-test.each(PLANTED)('planted in a true history, %s is found by its name', (name, holds, told) => {
+test.each(PLANTED)('detects and names %s injected into a valid history', (name, holds, anomaly) => {
   fc.assert(
     fc.property(plans, (all) => {
-      const before = carriedOut(all);
+      const before = execute(all);
       const from = 1 + Math.max(...before.map(({ call }) => call + 100));
-      const planted = told.map((steps, i): Transaction => {
+      const planted = anomaly.map((steps, i): RecordedTransaction => {
         return {
           at: before.length + i,
           process: `planted ${i}`,
@@ -302,7 +309,7 @@ test.each(PLANTED)('planted in a true history, %s is found by its name', (name, 
   );
 });
 
-test('what only the clock, or only a client’s own order, forbids is called so', () => {
+test('anomalies that need real-time or process order get the suffix -realtime or -process', () => {
   const write = { at: 0, type: 'ok', steps: [{ f: 'append', key: 'p', value: 1 }] } as const;
   const read = { at: 1, type: 'ok', steps: [{ f: 'r', key: 'p', value: [] }] } as const;
   const named = (a: number | string, b: number | string) => {

@@ -1,6 +1,6 @@
 /**
- * Histories by hand: one line an operation, each over before the next begins. `A w x 1` writes,
- * `B r x 1` was told 1, `B u x 1 2` changed 1 into 2; 0 is what was there at first.
+ * Parses a sequential history, one operation per line: `A w x 1` writes 1, `B r x 1` reads 1, `B u x 1 2` updates
+ * 1 to 2. The initial value is 0.
  */
 import type { RecordedEvent, RecordedHistory } from '../../src/engine/history/recorded.ts';
 
@@ -10,13 +10,13 @@ export function litmus(lines: string): RecordedHistory {
     .split('\n')
     .flatMap((line): RecordedEvent[] => {
       const [process = '', f, key = '', first, second] = line.trim().split(' ');
-      const [told, made] = [Number(first), Number(second)];
+      const [operand, made] = [Number(first), Number(second)];
       const event = (type: RecordedEvent['type'], name: string, value: unknown): RecordedEvent => {
         return { process, type, f: name, value, key };
       };
-      if (f === 'r') return [event('invoke', 'read', null), event('ok', 'read', told)];
-      if (f === 'w') return [event('invoke', 'write', told), event('ok', 'write', told)];
-      return [event('invoke', 'update', made), event('ok', 'update', [told, made])];
+      if (f === 'r') return [event('invoke', 'read', null), event('ok', 'read', operand)];
+      if (f === 'w') return [event('invoke', 'write', operand), event('ok', 'write', operand)];
+      return [event('invoke', 'update', made), event('ok', 'update', [operand, made])];
     });
   return { id: 'litmus', model: 'update-register', init: 0, events };
 }

@@ -1,6 +1,6 @@
 /**
- * Two checks of one promise, written apart: the live one hears each event of a run as it happens, the
- * offline one searches the whole history for an order. They must agree to the event.
+ * The online (event by event) and offline (search) linearizability checkers are independent implementations. They
+ * must flag the same first event.
  */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -9,7 +9,7 @@ import { eventsOf } from '../../src/engine/history/recorder.ts';
 import { createSimulation, judgeLinearizable } from '../../src/engine/index.ts';
 import type { Intervention, Mode, Simulation } from '../../src/engine/index.ts';
 import { ENGINE_REVISION } from '../../src/engine/scenario/types.ts';
-import { runHistories } from '../../src/records/run-histories.ts';
+import { runHistories } from '../../src/history-io/run-histories.ts';
 
 const RUNS = process.env['PROVE'] ? 1000 : 50;
 const SECOND = 1_000_000;
@@ -52,40 +52,43 @@ const fault: fc.Arbitrary<Intervention[]> = fc.oneof(
   },
 );
 const runs = fc.record({
-  // Short ones may end before anything went wrong.
+  // Short runs may end before any violation.
   until: fc.integer({ min: SECOND, max: 4 * SECOND }),
   seed: fc.nat(1_000_000),
   faults: fc.array(fault, { minLength: 1, maxLength: 3 }),
 });
 
-/** Position of the event at which the live check first found the run violated. */
+/** Returns the index of the first event that the online checker flags, or null. */
 function foundLive(simulation: Simulation): number | null {
   const checker = new LinearizabilityChecker();
   const found = eventsOf(simulation.history).find((event) => checker.push(event) !== null);
   return found?.index ?? null;
 }
 
-test.each(['cp', 'ap', 'tunable'] as const)('live and offline agree on runs under %s', (mode) => {
-  let violated = 0;
-  fc.assert(
-    fc.property(runs, ({ until, seed, faults }) => {
-      const interventions = faults.flat().sort((a, b) => a.at - b.at);
-      const simulation = begin(mode, seed, interventions);
-      simulation.runUntil(until);
-      const history = runHistories(simulation)[0]!;
-      const { verdict, firstBad } = judgeLinearizable(history, { explained: false });
-      expect(firstBad).toBe(foundLive(simulation));
-      expect(verdict).toBe(firstBad === null ? 'ok' : 'violated');
-      if (firstBad === null) return;
-      violated++;
-      const upTo = (end: number): string =>
-        judgeLinearizable({ ...history, events: history.events.slice(0, end) }).verdict;
-      expect([upTo(firstBad), upTo(firstBad + 1)]).toEqual(['ok', 'violated']);
-    }),
-    { numRuns: RUNS },
-  );
-  // Raft keeps its promise; the others give none, and the runs must show it.
-  if (mode === 'cp') expect(violated).toBe(0);
-  else expect(violated).toBeGreaterThan(RUNS / 20);
-  console.log(`${mode}: ${RUNS} runs, ${violated} violated`);
-});
+test.each(['cp', 'ap', 'tunable'] as const)(
+  'the online and offline checkers flag the same first violation under %s',
+  (mode) => {
+    let violated = 0;
+    fc.assert(
+      fc.property(runs, ({ until, seed, faults }) => {
+        const interventions = faults.flat().sort((a, b) => a.at - b.at);
+        const simulation = begin(mode, seed, interventions);
+        simulation.runUntil(until);
+        const history = runHistories(simulation)[0]!;
+        const { verdict, firstBad } = judgeLinearizable(history, { explained: false });
+        expect(firstBad).toBe(foundLive(simulation));
+        expect(verdict).toBe(firstBad === null ? 'ok' : 'violated');
+        if (firstBad === null) return;
+        violated++;
+        const upTo = (end: number): string =>
+          judgeLinearizable({ ...history, events: history.events.slice(0, end) }).verdict;
+        expect([upTo(firstBad), upTo(firstBad + 1)]).toEqual(['ok', 'violated']);
+      }),
+      { numRuns: RUNS },
+    );
+    // Raft is linearizable; the other modes must produce violations, or the test is vacuous.
+    if (mode === 'cp') expect(violated).toBe(0);
+    else expect(violated).toBeGreaterThan(RUNS / 20);
+    console.log(`${mode}: ${RUNS} runs, ${violated} violated`);
+  },
+);

@@ -1,4 +1,4 @@
-/** The listed losses are the money that is missing: a recount from balances alone, once all copies agree. */
+/** Once replicas converge, the reported lost writes must add up to the missing money. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { amountOf, createSimulation, mumbai } from '../../src/engine/index.ts';
@@ -8,7 +8,7 @@ const SECOND = 1_000_000;
 const WALLET = 'wallet';
 const FIBRES = mumbai.fibres.map(({ id }) => id);
 const CUTS = mumbai.cuts.map(({ fibres }) => fibres);
-const ONE_COPY: Run['settings'] = [{ path: 'services.main.write', value: 1 }];
+const WRITE_ONE: Run['settings'] = [{ path: 'services.main.write', value: 1 }];
 
 const cut = (at: number, fibres: string[]): Intervention => ({ kind: 'cut', at, fibres });
 const heal = (at: number, fibres = FIBRES): Intervention => ({ kind: 'heal', at, fibres });
@@ -16,20 +16,20 @@ const pay = (at: number, client: string, amount: number): Intervention => {
   const change = { kind: 'pay', amount } as const;
   return { kind: 'invoke', at, client, act: { kind: 'change', key: WALLET, change } };
 };
-/** Down for a second. */
-const fall = (at: number, host: string): Intervention[] => [
+/** Crashes the host and restarts it one second later. */
+const crashBriefly = (at: number, host: string): Intervention[] => [
   { kind: 'crash', at, host },
   { kind: 'restart', at: at + SECOND, host },
 ];
 
-/** Plays these hands until all copies agree, and holds what is listed as lost against their balance. */
-function played(hands: readonly Intervention[], settings: Run['settings'] = [], seed = 1) {
-  const interventions = hands.toSorted((a, b) => a.at - b.at);
+/** Runs the interventions to convergence and checks the lost writes against the final balance. */
+function played(planned: readonly Intervention[], settings: Run['settings'] = [], seed = 1) {
+  const interventions = planned.toSorted((a, b) => a.at - b.at);
   const run = { scenario: 'mumbai', mode: 'ap', settings, seed, interventions } as const;
   const simulation = createSimulation({ ...run, engineRevision: 2 });
   simulation.runUntil(60 * SECOND);
   const { history } = simulation;
-  // Whether those took place is nobody's promise.
+  // A payment of unknown outcome may or may not have applied, so skip the run.
   if (history.some(({ outcome }) => outcome === 'unknown')) return null;
   const balances = simulation.replicas.map(({ slot }) => simulation.held(slot, WALLET)?.data);
   expect(new Set(balances).size).toBe(1);
@@ -43,16 +43,16 @@ function played(hands: readonly Intervention[], settings: Run['settings'] = [], 
   return { balance: balances[0]!, causes: lost.map(({ cause }) => cause) };
 }
 
-test('what was paid and is not gone from the balance was lost, each of it listed once', () => {
+test('the final balance reflects exactly the acknowledged payments not reported as lost', () => {
   const ids = (all: readonly { id: string }[]) => fc.constantFrom(...all.map(({ id }) => id));
-  // Few moments, so that payments clash and follow one another while the same cables are cut.
+  // Few distinct times, so that payments conflict and chain during the same partition.
   const moment = fc
     .tuple(fc.integer({ min: 1, max: 6 }), fc.nat(30_000))
     .map(([second, later]) => second * SECOND + later);
   const payment = fc.tuple(moment, ids(mumbai.clients), fc.integer({ min: 1, max: 9 }));
   const settings = fc.constantFrom<Run['settings']>(
     [],
-    ...[2, 3].map((value) => [...ONE_COPY, { path: 'services.main.read', value }]),
+    ...[2, 3].map((value) => [...WRITE_ONE, { path: 'services.main.read', value }]),
   );
   let losses = 0;
   const check = fc.property(
@@ -62,32 +62,32 @@ test('what was paid and is not gone from the balance was lost, each of it listed
     settings,
     fc.nat(1_000_000),
     (payments, cuts, crash, numbers, seed) => {
-      const hands = [
+      const planned = [
         ...cuts.map((one) => cut(...one)),
         ...payments.map((one) => pay(...one)),
-        ...(crash ? fall(...crash) : []),
+        ...(crash ? crashBriefly(...crash) : []),
         heal(10 * SECOND),
       ];
-      losses += played(hands, numbers, seed)?.causes.length ?? 0;
+      losses += played(planned, numbers, seed)?.causes.length ?? 0;
     },
   );
   fc.assert(check, { numRuns: 60 });
   expect(losses).toBeGreaterThan(20);
 });
 
-test('a payment is not lost that a later one holds, which is on the disk of a copy that is down', () => {
-  const hands = [
+test('a payment is not lost if a later version on a crashed replica’s disk includes it', () => {
+  const planned = [
     cut(1 * SECOND, CUTS[1]!),
     pay(2 * SECOND, 'ravi', 100),
     pay(3 * SECOND, 'asha', 200),
     pay(4 * SECOND, 'ravi', 50),
-    ...fall(5 * SECOND, 'andheri'),
+    ...crashBriefly(5 * SECOND, 'andheri'),
     heal(8 * SECOND),
   ];
-  expect(played(hands)).toEqual({ balance: 450, causes: ['concurrent-lww'] });
+  expect(played(planned)).toEqual({ balance: 450, causes: ['concurrent-lww'] });
 });
 
-test('nor one that a retry through another copy has seen', () => {
+test('a payment is not lost if a retry through another replica includes it', () => {
   const settings = [
     { path: 'services.main.read', value: 1 },
     { path: 'services.main.write', value: 3 },
@@ -95,26 +95,26 @@ test('nor one that a retry through another copy has seen', () => {
     { path: 'clients.asha.retries', value: 3 },
     { path: 'clients.asha.retryAfter', value: 300_000 },
   ];
-  const hands = [
+  const planned = [
     cut(1 * SECOND, CUTS[0]!),
     pay(1 * SECOND + 1, 'asha', 100),
     pay(1 * SECOND + 2, 'ravi', 50),
     { kind: 'move', at: 1_200_000, client: 'asha', host: 'bkc' } as const,
     heal(8 * SECOND),
   ];
-  expect(played(hands, settings)).toEqual({ balance: 450, causes: [] });
+  expect(played(planned, settings)).toEqual({ balance: 450, causes: [] });
 });
 
-test('a crash is the cause only where a copy forgot the payment in it', () => {
-  const hands = [
+test('a lost write is not attributed to a crash that did not erase it', () => {
+  const planned = [
     cut(1 * SECOND, CUTS[0]!),
     pay(2 * SECOND, 'asha', 100),
     pay(2 * SECOND + 50_000, 'ravi', 200),
     cut(3 * SECOND, ['coast-road']),
     heal(4 * SECOND, ['dadar-sion-rail', 'harbour']),
-    ...fall(6 * SECOND, 'nariman-point'),
+    ...crashBriefly(6 * SECOND, 'nariman-point'),
     pay(8 * SECOND, 'asha', 50),
     heal(10 * SECOND),
   ];
-  expect(played(hands)).toEqual({ balance: 350, causes: ['concurrent-lww'] });
+  expect(played(planned)).toEqual({ balance: 350, causes: ['concurrent-lww'] });
 });

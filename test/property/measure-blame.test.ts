@@ -1,4 +1,4 @@
-/** On whole runs: no clock is skewed and no protocol is broken, so neither is ever to blame. */
+/** Checks on full runs that violations are attributed to clock skew or a bug only if there is one. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/scenario/create.ts';
@@ -10,7 +10,7 @@ import type { Intervention, Run } from '../../src/engine/scenario/types.ts';
 const SECOND = 1_000_000;
 const RUNS = process.env['PROVE'] ? 400 : 5;
 
-/** Replicas a level asks for, on n copies. */
+/** The smallest replication factor at which each level is valid. */
 const LEVELS = { ONE: 1, TWO: 2, THREE: 3, QUORUM: 1, ALL: 1 } as const;
 
 const dynamoRuns = fc
@@ -58,7 +58,7 @@ const dynamoRuns = fc
     return { scenario, mode, settings, seed, interventions, engineRevision: ENGINE_REVISION };
   });
 
-test('without skewed clocks no cause is skew, and without defects none is a bug', () => {
+test('without clock skew or an injected bug, no violation is attributed to either', () => {
   let violations = 0;
   fc.assert(
     fc.property(dynamoRuns, (run) => {
@@ -72,11 +72,11 @@ test('without skewed clocks no cause is skew, and without defects none is a bug'
     }),
     { numRuns: RUNS },
   );
-  // Not vacuous: weak rules under a cut contradict themselves all the time.
+  // Guard against a vacuous test: weak modes under a partition must produce violations.
   expect(violations).toBeGreaterThan(RUNS);
 }, 600_000);
 
-test('a write that only a stand-in ever held loses to a concurrent one, not to a clock', () => {
+test('a lost write held only by a fallback replica is attributed to a concurrent write, not skew', () => {
   const settings = [
     { path: 'services.main.dynamo.n', value: 4 },
     { path: 'services.main.readRepair', value: 'off' },
@@ -100,7 +100,7 @@ test('a write that only a stand-in ever held loses to a concurrent one, not to a
   expect(winner.finishedIndex).toBeGreaterThan(write.invokedIndex);
 });
 
-test('a stand-in that handed a write over and answers with an older hint was no clock', () => {
+test('an older hint served by a fallback replica after handoff is attributed to a crash, not skew', () => {
   const settings = [
     { path: 'services.main.dynamo.n', value: 2 },
     { path: 'services.main.readRepair', value: 'off' },
@@ -119,13 +119,13 @@ test('a stand-in that handed a write over and answers with an older hint was no 
   });
   simulation.runUntil(17 * SECOND);
   const found = simulation.measures().violations.find(({ at }) => at === 774);
-  // The owner of the copy was down: that is why a stand-in had it at all.
+  // The key's owner was down, which is why a fallback replica held the write.
   expect(found).toMatchObject({ kind: 'order', cause: { kind: 'crash', replica: 3 } });
   const [seen, missed] = found!.versions.map((version) => simulation.operation(version)!);
   expect(seen!.finishedIndex).toBeLessThan(missed!.invokedIndex);
 });
 
-test('a write beaten on arrival lost to whoever beat it, not to an older one elsewhere', () => {
+test('a write rejected on arrival is reported as replaced by the concurrent write that beat it', () => {
   const simulation = createSimulation({
     scenario: 'mumbai-island-cut',
     mode: 'ap',
@@ -148,7 +148,7 @@ test('a write beaten on arrival lost to whoever beat it, not to an older one els
   expect(winner!.finishedIndex).toBeGreaterThan(write!.invokedIndex);
 });
 
-test('a clock an hour ahead is blamed', () => {
+test('violations are attributed to skew when a clock is an hour ahead', () => {
   const run: Run = {
     scenario: {
       ...mumbaiIslandCut,

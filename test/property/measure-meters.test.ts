@@ -1,10 +1,10 @@
-/** What the drawers print: each number against a recount of the history, or of the replicas. */
+/** Checks each displayed metric against a recount of the history or the replica states. */
 import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import type { OperationRecord } from '../../src/engine/history/history.ts';
 import type { Flight, Observer, ReplicaView } from '../../src/engine/kernel/ports.ts';
-import { Ascending } from '../../src/engine/measure/ascending.ts';
-import { latencies, quantile } from '../../src/engine/measure/latency.ts';
+import { ExactQuantiles } from '../../src/engine/measure/quantiles.ts';
+import { latencies, nearestRankQuantile } from '../../src/engine/measure/latency.ts';
 import { MARK } from '../../src/engine/measure/measures.ts';
 import type { LatencySummary } from '../../src/engine/measure/measures.ts';
 import { Sampler, SAMPLES_MAX } from '../../src/engine/measure/sampler.ts';
@@ -18,11 +18,11 @@ vi.setConfig({ testTimeout: 120_000 });
 
 const SECOND = 1_000_000;
 
-test('numbers in order: quantiles as of the sorted list, and a clone goes its own way', () => {
+test('incremental quantiles match a sorted array, also in an independent clone', () => {
   const numbers = fc.array(fc.nat(5000), { maxLength: 1500, size: 'max' });
   fc.assert(
     fc.property(numbers, numbers, (first, second) => {
-      const list = new Ascending();
+      const list = new ExactQuantiles();
       for (const number of first) list.add(number);
       const copy = list.clone();
       for (const number of second) copy.add(number);
@@ -33,7 +33,7 @@ test('numbers in order: quantiles as of the sorted list, and a clone goes its ow
         const sorted = all.toSorted((a, b) => a - b);
         expect(each.length).toBe(sorted.length);
         for (const share of [0.01, 0.5, 0.9, 0.99, 1]) {
-          expect(each.quantile(share)).toBe(quantile(sorted, share));
+          expect(each.quantile(share)).toBe(nearestRankQuantile(sorted, share));
         }
       }
     }),
@@ -41,7 +41,7 @@ test('numbers in order: quantiles as of the sorted list, and a clone goes its ow
   );
 });
 
-/** Follows operations on their way, for the theorem's definitions. */
+/** Records which requests reach a replica and a majority, for the formal availability definitions. */
 class Witness implements Observer {
   readonly received = new Map<OperationId, boolean>();
   serving = 0;
@@ -58,7 +58,7 @@ class Witness implements Observer {
   }
 
   invoked(_now: number, slot: number, request: Request): void {
-    // Slots of mumbai: two in the south, three in the north.
+    // In the Mumbai scenario, slots 0 and 1 are in the south and the other three in the north.
     const side = (at: number): boolean => at < 2;
     const reached = this.replicas().filter(
       (view) => view.up && (!this.isCut() || side(view.slot) === side(slot)),
@@ -92,7 +92,7 @@ function watched(mode: Mode): {
   };
   simulation = createSimulation(run, {
     observers: (replicas) => {
-      // Made before the simulation is: at time 0 nothing is cut.
+      // The callback can run before `simulation` is assigned; nothing is cut at time 0.
       witness = new Witness(replicas, () => simulation?.cuts.some((where) => where >= 0) ?? false);
       return [witness];
     },
@@ -109,12 +109,12 @@ const counted = (records: readonly OperationRecord[]): { answered: number; close
 });
 
 function summary(times: readonly number[]): LatencySummary {
-  const at = (share: number): number | null => quantile(times, share);
+  const at = (share: number): number | null => nearestRankQuantile(times, share);
   return { count: times.length, p50: at(0.5), p90: at(0.9), p99: at(0.99), max: at(1) };
 }
 
 test.each(['cp', 'ap', 'tunable'] as const)(
-  '%s: the meters are a recount at any moment',
+  '%s: the metrics match a recount throughout the run',
   (mode) => {
     const { simulation, witness } = watched(mode);
     const bkcDown = ({ invokedAt }: OperationRecord): boolean =>
@@ -140,7 +140,7 @@ test.each(['cp', 'ap', 'tunable'] as const)(
       const sticky = received.filter((record) => record.replica !== 2 || !bkcDown(record));
       expect(meters.formal.sticky).toEqual(counted(sticky));
 
-      // Each count is of the operations that carry its mark, and of no others.
+      // Each count must cover exactly the operations that carry its mark.
       const marked = (mark: number): OperationRecord[] =>
         history.filter((_, index) => (meters.marks[index]! & mark) !== 0);
       expect(marked(MARK.total)).toEqual(received);
@@ -164,13 +164,13 @@ test.each(['cp', 'ap', 'tunable'] as const)(
       const facts = simulation.replicas.map(({ slot }) => simulation.facts(slot)?.hints ?? 0);
       expect(hints).toBe(facts.reduce((sum, count) => sum + count, 0));
       expect(meters.divergence.keys === 0).toBe(meters.agree);
-      expect(meters.divergence).toEqual(apart(simulation));
+      expect(meters.divergence).toEqual(recountDivergence(simulation));
     }
   },
 );
 
-/** Every key on every live replica against the newest of all. */
-function apart({ replicas, scenario }: Simulation): unknown {
+/** Recounts divergence: compares each key on each live replica with the newest version. */
+function recountDivergence({ replicas, scenario }: Simulation): unknown {
   const behind = new Set<number>();
   const differing: unknown[] = [];
   for (const key of Object.keys(scenario.services['main']!.initial)) {
@@ -199,7 +199,7 @@ const invoke = (at: number, act: (Intervention & { kind: 'invoke' })['act']): In
   act,
 });
 
-test('the cut makes the copies differ, hints wait, and both are gone after the repair', () => {
+test('a partition causes divergence and pending hints, and the hints drain after the heal', () => {
   const { simulation } = watched('ap');
   simulation.runUntil(14 * SECOND);
   const during = simulation.measures();
@@ -211,7 +211,7 @@ test('the cut makes the copies differ, hints wait, and both are gone after the r
 });
 
 test.each(['cp', 'ap'] as const)(
-  '%s: each sample is what the meters would have said at its moment, and taking it changes nothing',
+  '%s: each sample equals the metrics at its time, and sampling does not affect the run',
   (mode) => {
     const straight = watched(mode).simulation;
     straight.runUntil(41 * SECOND);
@@ -244,7 +244,7 @@ test.each(['cp', 'ap'] as const)(
   },
 );
 
-test('samples stay few however long a run is, evenly spaced from its start; a clone goes its own way', () => {
+test('samples stay bounded in number and evenly spaced, also in an independent clone', () => {
   const counters = { sent: 0, serving: 0, lost: 0, behind: 0, keys: 0 };
   fc.assert(
     fc.property(fc.nat(3000), fc.nat(300), (first, more) => {
@@ -266,8 +266,8 @@ test('samples stay few however long a run is, evenly spaced from its start; a cl
   );
 });
 
-test('the first breach of a session guarantee is kept as its evidence, and its read is marked', () => {
-  // A phone that roams away from the copy that knows what it paid.
+test('the first session violation is retained as evidence, and each violating read is marked', () => {
+  // A client pays, then moves to a replica that cannot receive the payment.
   const run = {
     scenario: 'mumbai',
     mode: 'ap' as const,
@@ -287,32 +287,32 @@ test('the first breach of a session guarantee is kept as its evidence, and its r
   };
   const simulation = createSimulation(run);
   simulation.runUntil(7 * SECOND);
-  const [paid, looked] = simulation.history;
+  const [paid, firstRead] = simulation.history;
   const status = simulation.session(0)['read-your-writes'];
   expect(status).toMatchObject({ verdict: 'violated', violations: 2 });
-  expect(status.first).toMatchObject({ blame: looked!.id, expected: paid!.id });
+  expect(status.first).toMatchObject({ blame: firstRead!.id, expected: paid!.id });
   const { marks, sessions } = simulation.measures();
   expect([...marks].map((mark) => (mark & MARK.session) !== 0)).toEqual([false, true, true]);
   expect(sessions.latest).toContainEqual(status.first);
 });
 
-test('marks of a clone and of its original go their own ways', () => {
+test('operation marks of a clone and its original are independent', () => {
   const { simulation } = watched('ap');
   const anyOpen = (): boolean => simulation.history.some(({ outcome }) => outcome === null);
   for (let at = 13 * SECOND; !anyOpen(); at += 1000) simulation.runUntil(at);
   const before = simulation.measures().marks;
-  const kept = before.slice();
+  const snapshot = before.slice();
   const copy = simulation.clone();
   copy.runUntil(25 * SECOND);
-  expect(simulation.measures().marks).toEqual(kept);
+  expect(simulation.measures().marks).toEqual(snapshot);
   simulation.runUntil(25 * SECOND);
   expect(simulation.measures().marks).toEqual(copy.measures().marks);
-  expect(simulation.measures().marks.subarray(0, kept.length)).not.toEqual(kept);
-  // What was told is a snapshot.
-  expect(before).toEqual(kept);
+  expect(simulation.measures().marks.subarray(0, snapshot.length)).not.toEqual(snapshot);
+  // Marks returned earlier are a snapshot and must not change.
+  expect(before).toEqual(snapshot);
 });
 
-test('session guarantees: sticky phones keep theirs under every rule', () => {
+test('sticky clients get read-your-writes and monotonic reads in every mode', () => {
   for (const mode of ['cp', 'ap', 'tunable'] as const) {
     const { simulation } = watched(mode);
     simulation.runUntil(60 * SECOND);

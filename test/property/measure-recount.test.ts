@@ -4,11 +4,11 @@ import { LinearizabilityChecker } from '../../src/engine/checker/linearizability
 import type { OperationRecord } from '../../src/engine/history/history.ts';
 import { eventsOf, History } from '../../src/engine/history/recorder.ts';
 import { AvailabilityMeter, overall, worstPlace } from '../../src/engine/measure/availability.ts';
-import { latencies, quantile } from '../../src/engine/measure/latency.ts';
+import { latencies, nearestRankQuantile } from '../../src/engine/measure/latency.ts';
 import { historyOf, recordsFrom } from './history-records.ts';
-import { Stage } from './measure-stage.ts';
+import { MeasureHarness } from './measure-harness.ts';
 
-// The work is bounded by the number of runs, not by the clock of a busy machine.
+// Generous timeout: the run count bounds the work, and a busy machine must not fail the test.
 vi.setConfig({ testTimeout: 60_000 });
 
 const numbers = fc.array(fc.nat(1_000_000), { maxLength: 400, size: 'max' });
@@ -19,7 +19,7 @@ function recount(records: readonly OperationRecord[], place: number) {
   return { answered: yes.length, closed: closed.length };
 }
 
-test('outcomes and availability are a recount of the history', () => {
+test('outcome counts and availability match a recount of the history', () => {
   fc.assert(
     fc.property(numbers, (ns) => {
       const history = historyOf(ns);
@@ -49,7 +49,7 @@ test('outcomes and availability are a recount of the history', () => {
   );
 });
 
-test('latencies are those of the ok operations; quantiles are values that occurred', () => {
+test('latencies cover only ok operations, and quantiles split them correctly', () => {
   fc.assert(
     fc.property(numbers, (ns) => {
       const records = recordsFrom(ns);
@@ -59,7 +59,7 @@ test('latencies are those of the ok operations; quantiles are values that occurr
       for (const values of [read, write]) {
         expect(values).toEqual(values.toSorted((a, b) => a - b));
         for (const share of [0.5, 0.99]) {
-          const value = quantile(values, share);
+          const value = nearestRankQuantile(values, share);
           if (values.length === 0) expect(value).toBeNull();
           else {
             const below = values.filter((v) => v <= value!).length;
@@ -73,47 +73,49 @@ test('latencies are those of the ok operations; quantiles are values that occurr
   );
 });
 
-test('quantiles by nearest rank', () => {
+test('quantiles use the nearest-rank method', () => {
   const hundred = Array.from({ length: 100 }, (_, i) => i + 1);
-  expect([quantile(hundred, 0.5), quantile(hundred, 0.99)]).toEqual([50, 99]);
-  expect([quantile([7], 0.5), quantile([7], 0.99)]).toEqual([7, 7]);
+  expect([nearestRankQuantile(hundred, 0.5), nearestRankQuantile(hundred, 0.99)]).toEqual([50, 99]);
+  expect([nearestRankQuantile([7], 0.5), nearestRankQuantile([7], 0.99)]).toEqual([7, 7]);
 });
 
-/** Random doings on the stage; each number is one. */
-function play(stage: Stage, ns: readonly number[]): void {
+/** Decodes each number into a read, a payment or a replication message, and applies it. */
+function play(harness: MeasureHarness, ns: readonly number[]): void {
   for (const n of ns) {
     const slot = n % 3;
     const other = (slot + 1 + (Math.floor(n / 3) % 2)) % 3;
-    const deed = Math.floor(n / 6) % 8;
-    stage.wait(n % 1000);
-    if (deed < 3) stage.check(slot);
-    else if (deed < 5) stage.pay(slot);
+    const choice = Math.floor(n / 6) % 8;
+    harness.wait(n % 1000);
+    if (choice < 3) harness.check(slot);
+    else if (choice < 5) harness.pay(slot);
     else {
-      const held = stage.newest(slot);
+      const held = harness.newest(slot);
       if (held === 0) continue;
-      const copy = stage.send(held, slot, other);
-      if (deed === 7) stage.die(copy, 'loss', 0);
-      else stage.deliver(copy);
+      const copy = harness.send(held, slot, other);
+      if (choice === 7) harness.die(copy, 'loss', 0);
+      else harness.deliver(copy);
     }
   }
 }
 
-/** What the measures must equal, from the records alone. */
-function expected(stage: Stage) {
+/** Recomputes the expected measures from the history. */
+function expected(harness: MeasureHarness) {
   const checker = new LinearizabilityChecker();
-  const violations = eventsOf(stage.history.records).flatMap((event) => checker.push(event) ?? []);
-  const stale = stage.history.records.filter((record) => stage.measurer.staleness(record.id));
+  const violations = eventsOf(harness.history.records).flatMap(
+    (event) => checker.push(event) ?? [],
+  );
+  const stale = harness.history.records.filter((record) => harness.measurer.staleness(record.id));
   return { violations, verdict: checker.verdict(), stale: stale.length };
 }
 
-test('verdict, violations and freshness are a recount of the history', () => {
+test('verdict, violations and freshness match a recount of the history', () => {
   let violated = 0;
   fc.assert(
     fc.property(fc.array(fc.nat(100_000), { maxLength: 80, size: 'max' }), (ns) => {
-      const stage = new Stage();
-      play(stage, ns);
-      const measures = stage.measures();
-      const recounted = expected(stage);
+      const harness = new MeasureHarness();
+      play(harness, ns);
+      const measures = harness.measures();
+      const recounted = expected(harness);
       violated += recounted.violations.length;
       expect(measures.verdict).toBe(recounted.verdict);
       expect(measures.violations.length).toBe(recounted.violations.length);
@@ -126,54 +128,54 @@ test('verdict, violations and freshness are a recount of the history', () => {
   expect(violated).toBeGreaterThan(100);
 });
 
-test('freshness forgets what is older than ten seconds; the count of stale reads does not', () => {
-  const stage = new Stage();
-  const paid = stage.pay(0);
-  stage.check(1);
-  expect(stage.measures().freshness).toEqual({ fresh: 0, reads: 1 });
-  stage.wait(6_000_000);
-  stage.deliver(stage.send(paid, 0, 1));
-  stage.check(1);
-  expect(stage.measures().freshness).toEqual({ fresh: 1, reads: 2 });
-  stage.wait(5_000_000);
-  expect(stage.measures().freshness).toEqual({ fresh: 1, reads: 1 });
-  expect(stage.measures().staleReads).toBe(1);
+test('freshness covers the last ten seconds; the stale read count covers the whole run', () => {
+  const harness = new MeasureHarness();
+  const paid = harness.pay(0);
+  harness.check(1);
+  expect(harness.measures().freshness).toEqual({ fresh: 0, reads: 1 });
+  harness.wait(6_000_000);
+  harness.deliver(harness.send(paid, 0, 1));
+  harness.check(1);
+  expect(harness.measures().freshness).toEqual({ fresh: 1, reads: 2 });
+  harness.wait(5_000_000);
+  expect(harness.measures().freshness).toEqual({ fresh: 1, reads: 1 });
+  expect(harness.measures().staleReads).toBe(1);
 });
 
-test('the formal availabilities count the operations their definitions speak of', () => {
-  const stage = new Stage();
-  stage.pay(0);
-  stage.cut(0);
-  // Received by a live replica that reaches one of three.
-  stage.pay(0);
-  // Its own replica is live, but the request is lost on the way: no system could have answered.
-  const lost = stage.invoke(1, { f: 'read', key: 'wallet' });
-  stage.complete(lost, { outcome: 'unknown' });
-  stage.crash(2);
-  const refused = stage.invoke(2, { f: 'read', key: 'wallet' });
-  stage.complete(refused, { outcome: 'failed', why: 'replica-down' });
-  expect(stage.measures().formal).toEqual({
+test('total, sticky and majority availability each count only their qualifying requests', () => {
+  const harness = new MeasureHarness();
+  harness.pay(0);
+  harness.cut(0);
+  // Received by a live replica that can reach only itself, 1 of 3.
+  harness.pay(0);
+  // The replica is live but never receives the request, so no system could have replied.
+  const lost = harness.invoke(1, { f: 'read', key: 'wallet' });
+  harness.complete(lost, { outcome: 'unknown' });
+  harness.crash(2);
+  const refused = harness.invoke(2, { f: 'read', key: 'wallet' });
+  harness.complete(refused, { outcome: 'failed', why: 'replica-down' });
+  expect(harness.measures().formal).toEqual({
     total: { answered: 2, closed: 2 },
     sticky: { answered: 2, closed: 2 },
     majority: { answered: 1, closed: 1 },
   });
 });
 
-test('a clone of the measures and its original go their own ways', () => {
-  const doings = fc.array(fc.nat(100_000), { maxLength: 40, size: 'max' });
+test('a cloned measurer and its original evolve independently', () => {
+  const actions = fc.array(fc.nat(100_000), { maxLength: 40, size: 'max' });
   fc.assert(
-    fc.property(doings, doings, doings, (before, after, elsewhere) => {
-      const straight = new Stage();
+    fc.property(actions, actions, actions, (before, after, elsewhere) => {
+      const straight = new MeasureHarness();
       play(straight, [...before, ...after]);
-      const stage = new Stage();
-      play(stage, before);
-      const branch = stage.clone();
-      const frozen = stage.measures();
+      const harness = new MeasureHarness();
+      play(harness, before);
+      const branch = harness.clone();
+      const frozen = harness.measures();
       play(branch, elsewhere);
-      expect(stage.measures()).toEqual(frozen);
-      play(stage, after);
-      expect(stage.measures()).toEqual(straight.measures());
-      const other = new Stage();
+      expect(harness.measures()).toEqual(frozen);
+      play(harness, after);
+      expect(harness.measures()).toEqual(straight.measures());
+      const other = new MeasureHarness();
       play(other, [...before, ...elsewhere]);
       expect(branch.measures()).toEqual(other.measures());
     }),
@@ -181,9 +183,9 @@ test('a clone of the measures and its original go their own ways', () => {
   );
 });
 
-test('an empty history has no availability and no verdict but "ok so far"', () => {
+test('an empty history has the verdict ok and no availability', () => {
   expect(new History().records).toEqual([]);
-  const measures = new Stage().measures();
+  const measures = new MeasureHarness().measures();
   expect(measures).toMatchObject({ verdict: 'ok', staleReads: 0, agree: true, convergedAt: null });
   expect(overall(measures.byPlace)).toBeNull();
   expect(worstPlace(measures.byPlace)).toBeNull();

@@ -1,4 +1,4 @@
-/** The meters on real runs of both protocols, through cuts and crashes, against a recount. */
+/** Checks the metrics of Raft and Dynamo runs with partitions and crashes against a recount. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { LinearizabilityChecker } from '../../src/engine/checker/linearizability.ts';
@@ -92,7 +92,7 @@ function recount(simulation: Simulation) {
   };
 }
 
-test('the meters are a recount of the history, whatever breaks', () => {
+test('metrics match a recount of the history under random faults', () => {
   fc.assert(
     fc.property(runs, (shape) => {
       const simulation = begin(shape);
@@ -105,16 +105,16 @@ test('the meters are a recount of the history, whatever breaks', () => {
       const { total, sticky, majority } = measures.formal;
       expect(sticky.closed).toBeLessThanOrEqual(measures.operations.invoked);
       expect(majority.closed).toBeLessThanOrEqual(total.closed);
-      // With one rule, "right or nothing", nothing may ever contradict or be lost.
+      // CP mode must have no violations, stale reads or lost writes.
       if (shape.mode === 'cp') {
         expect(measures).toMatchObject({ verdict: 'ok', staleReads: 0, lostWrites: [] });
       }
-      // No clock is wrong in this scenario.
+      // This scenario has no clock skew.
       expect(measures.violations.filter(({ cause }) => cause.kind === 'skew')).toEqual([]);
       expect(measures.lostWrites.filter(({ cause }) => cause === 'skew')).toEqual([]);
       for (const { cause } of measures.violations) {
         if (cause.kind !== 'cut') continue;
-        // Either a message died on a fibre, or the cuts that kept two copies apart are named.
+        // The cause names the link that dropped a message, or the cut links between two replicas.
         const named = cause.flight === undefined ? cause.cut! : [cause.fibre!];
         expect(named.length).toBeGreaterThan(0);
         for (const fibre of named) expect(fibres[fibre]).toBeDefined();
@@ -124,7 +124,7 @@ test('the meters are a recount of the history, whatever breaks', () => {
   );
 }, 120_000);
 
-test('measuring along the way, or going on from a clone, changes nothing', () => {
+test('reading the metrics mid-run or continuing from a clone does not change the results', () => {
   fc.assert(
     fc.property(runs, fc.integer({ min: 1, max: 8 * SECOND }), (shape, at) => {
       const straight = begin(shape);
@@ -145,8 +145,8 @@ test('measuring along the way, or going on from a clone, changes nothing', () =>
 }, 120_000);
 
 /**
- * Versions that `version` descends from by what the history shows: what each update saw and, with
- * `sessions`, what its client had written or read before.
+ * Returns the ancestors of `version`: the version that each update read and, with `sessions`, the versions that
+ * its client had written or read before.
  */
 function ancestors(
   version: number,
@@ -172,7 +172,7 @@ function ancestors(
   return found;
 }
 
-test('after a cut is repaired, every acknowledged payment lives on in the wallet or is listed as lost', () => {
+test('after a heal, every acknowledged payment is in the wallet’s ancestry or reported as lost', () => {
   let lost = 0;
   for (const seed of [1, 2, 3, 4]) {
     const run = base('ap', seed);
@@ -183,7 +183,7 @@ test('after a cut is repaired, every acknowledged payment lives on in the wallet
         { kind: 'heal', at: 4 * SECOND, fibres: scenario.cuts[0]!.fibres },
       ],
     });
-    // Until the copies agree again, with nothing under way.
+    // Run until the replicas agree again.
     simulation.runUntil(4.5 * SECOND);
     while (!simulation.measures().agree) simulation.runUntil(simulation.nextAt());
     const { lostWrites } = simulation.measures();
@@ -195,7 +195,7 @@ test('after a cut is repaired, every acknowledged payment lives on in the wallet
       const counted = ancestors(held, simulation.history, false);
       for (const { id, op, outcome } of simulation.history) {
         if (op.key !== key || op.f !== 'update' || outcome !== 'ok') continue;
-        // Once lost, a payment stays listed, even when its owner pays again from what replaced it.
+        // A lost payment stays listed even if its client pays again from the version that replaced it.
         if (!descends.has(id)) expect(listed).toContain(id);
         if (listed.has(id)) expect(counted).not.toContain(id);
       }

@@ -1,11 +1,11 @@
-/** Merkle trees find exactly what differs, against a dumb comparison of all entries. */
+/** Checks the Merkle tree exchange against a brute-force comparison of all entries. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { hashIntegers, hashText } from '../../src/engine/causality/hash.ts';
+import { hashIntegers, hashText32 } from '../../src/engine/causality/hash.ts';
 import {
   LEAF_DEPTH,
   childrenOf,
-  differing,
+  differingNodes,
   leafOf,
   merkleTree,
   rootOf,
@@ -21,14 +21,17 @@ const entries: fc.Arbitrary<MerkleEntry[]> = fc.uniqueArray(
   { selector: ({ key }) => key, maxLength: 40 },
 );
 
-/** Two replicas exchange nodes from the root down, taking turns. Returns leaves and nodes sent. */
+/**
+ * Two replicas alternately exchange nodes from the root down. Returns the differing leaves and the number of nodes
+ * sent.
+ */
 function exchange(a: readonly MerkleEntry[], b: readonly MerkleEntry[]) {
   const trees = [merkleTree(a), merkleTree(b)] as const;
   let nodes = rootOf(trees[0]);
   let sent = nodes.length;
   for (let depth = 0; ; depth += 1) {
     const mine = trees[(depth + 1) % 2]!;
-    const different = differing(mine, depth, nodes);
+    const different = differingNodes(mine, depth, nodes);
     if (depth === LEAF_DEPTH || different.length === 0) return { leaves: different, sent };
     nodes = childrenOf(mine, depth, different);
     sent += nodes.length;
@@ -45,7 +48,7 @@ function differentLeaves(a: readonly MerkleEntry[], b: readonly MerkleEntry[]): 
   return [...new Set(different.map(({ key }) => leafOf(key)))].sort((x, y) => x - y);
 }
 
-test('the exchange ends at exactly the leaves that differ', () => {
+test('a Merkle exchange finds exactly the leaves that differ', () => {
   fc.assert(
     fc.property(entries, entries, (a, b) => {
       expect(exchange(a, b).leaves).toEqual(differentLeaves(a, b));
@@ -71,13 +74,13 @@ test('§4.7 one key that differs is found without walking the other branches', (
   expect(exchange(many, behind)).toEqual({ leaves: [leafOf('wallet-7')], sent: 1 + 4 + 4 + 4 });
 });
 
-test('hashes tell integers apart that differ only above 32 bits, or in their order', () => {
+test('hashIntegers is sensitive to bits above 32 and to element order', () => {
   expect(hashIntegers([5])).not.toBe(hashIntegers([5 + 2 ** 32]));
   expect(hashIntegers([1, 2])).not.toBe(hashIntegers([2, 1]));
 });
 
-test('hashes are what they were: a ring must not move between engines or releases', () => {
-  expect([hashText(''), hashText('wallet'), hashText('0:0')]).toMatchInlineSnapshot(`
+test('hashes match pinned values, so the ring is stable across engines and releases', () => {
+  expect([hashText32(''), hashText32('wallet'), hashText32('0:0')]).toMatchInlineSnapshot(`
     [
       2872998923,
       2249769346,

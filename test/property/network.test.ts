@@ -2,12 +2,12 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Flight } from '../../src/engine/kernel/ports.ts';
 import type { ResolvedIntervention } from '../../src/engine/kernel/spec.ts';
-import { crash, cut, heal, idle, play, sender } from './kernel-stage.ts';
-import type { Act, Stage } from './kernel-stage.ts';
+import { crash, cut, heal, idle, startKernel, sender } from './kernel-harness.ts';
+import type { ReplicaScript, KernelSetup } from './kernel-harness.ts';
 
-/** Runs a stage to its end; what became of each message, by kind. */
-function fates(stage: Stage): Record<string, string> {
-  const { kernel, watcher } = play(stage);
+/** Runs the kernel to the end and returns each message's outcome, keyed by message kind. */
+function fates(setup: KernelSetup): Record<string, string> {
+  const { kernel, watcher } = startKernel(setup);
   kernel.runUntil(10_000_000);
   const fate = ({ kind, fate, death, dueAt }: Flight): [string, string] => [
     kind,
@@ -21,11 +21,11 @@ function fates(stage: Stage): Record<string, string> {
   return Object.fromEntries(watcher.flights.map(fate));
 }
 
-/** A - B - C, 1000 us each: fibres 0 and 1; messages from A to C. */
+/** Line A - B - C over links 0 and 1 of 1000 µs each. A sends to C. */
 const line = (
   instants: readonly number[],
   interventions: readonly ResolvedIntervention[],
-): Stage => ({
+): KernelSetup => ({
   sites: 3,
   fibres: [
     [0, 1, 1000],
@@ -35,11 +35,11 @@ const line = (
   interventions,
 });
 
-/** A - C directly (fibre 0), or over B (fibres 1 and 2); messages from A to C. */
+/** A reaches C directly (link 0) or via B (links 1 and 2). A sends to C. */
 const triangle = (
   instants: readonly number[],
   interventions: readonly ResolvedIntervention[],
-): Stage => ({
+): KernelSetup => ({
   sites: 3,
   fibres: [
     [0, 2, 1000],
@@ -50,8 +50,8 @@ const triangle = (
   interventions,
 });
 
-test('a message takes the shortest route, with entry and exit times of each fibre', () => {
-  const { kernel, watcher } = play(line([100], []));
+test('a message takes the shortest route and records when it enters and exits each link', () => {
+  const { kernel, watcher } = startKernel(line([100], []));
   kernel.runUntil(1500);
   expect(kernel.flights(0)[0]).toMatchObject({ sentAt: 100, dueAt: 2100, fate: 'flying' });
   expect(kernel.flights(0)[0]!.route).toEqual([
@@ -64,17 +64,17 @@ test('a message takes the shortest route, with entry and exit times of each fibr
   expect(kernel.messages).toEqual({ sent: 1, delivered: 1, lost: 0 });
 });
 
-test('a message is one queued event, however many fibres it crosses', () => {
-  const { kernel } = play(line([100], []));
+test('a message costs one queued event, however many links it crosses', () => {
+  const { kernel } = startKernel(line([100], []));
   kernel.runUntil(99);
   const before = kernel.events;
   kernel.runUntil(10_000);
-  // The timer that sent it, and its arrival.
+  // One event for the sending timer and one for the arrival.
   expect(kernel.events - before).toBe(2);
 });
 
-test('equally short routes: the lower fibre index is taken', () => {
-  const stage: Stage = {
+test('a tie between equally short routes is broken by the lower link index', () => {
+  const setup: KernelSetup = {
     sites: 4,
     fibres: [
       [3, 1, 500],
@@ -84,46 +84,46 @@ test('equally short routes: the lower fibre index is taken', () => {
     ],
     acts: [sender(3, 100), idle, idle, idle],
   };
-  expect(fates(stage)).toEqual({ m100: '1100 delivered over 2 1' });
+  expect(fates(setup)).toEqual({ m100: '1100 delivered over 2 1' });
 });
 
-test('cutting a fibre kills the messages on it, where they are', () => {
-  // On fibre 0 from 100 to 1100.
+test('cutting a link drops its in-flight messages at their current position', () => {
+  // The message is on link 0 from 100 to 1100.
   expect(fates(line([100], [cut(600, 0)]))).toEqual({ m100: '600 cut on 0 at 500' });
   expect(fates(line([100], [cut(101, 0)]))).toEqual({ m100: '101 cut on 0 at 1' });
   expect(fates(line([100], [cut(1099, 0)]))).toEqual({ m100: '1099 cut on 0 at 999' });
-  // Entry is on the fibre, exit is not.
+  // A message is on the link at its entry time but not at its exit time.
   expect(fates(line([100], [cut(1100, 1)]))).toEqual({ m100: '1100 cut on 1 at 0' });
   expect(fates(line([100], [cut(1100, 0)]))).toEqual({ m100: '2100 delivered over 0 1' });
 });
 
-test('the place of a death counts from end a, whichever way the message went', () => {
-  const back: Stage = { ...line([], [cut(300, 0)]), acts: [idle, sender(0, 100), idle] };
+test('a drop position is measured from the link’s end a, in either direction', () => {
+  const back: KernelSetup = { ...line([], [cut(300, 0)]), acts: [idle, sender(0, 100), idle] };
   expect(fates(back)).toEqual({ m100: '300 cut on 0 at 800' });
 });
 
-test('a message that enters a cut fibre dies at the cut', () => {
+test('a message that enters a cut link is dropped at the position of the cut', () => {
   expect(fates(line([100], [cut(50, 0)]))).toEqual({ m100: '600 cut on 0 at 500' });
   expect(fates(line([100], [cut(50, 0, 200)]))).toEqual({ m100: '300 cut on 0 at 200' });
   expect(fates(line([100], [cut(50, 0, 0)]))).toEqual({ m100: '100 cut on 0 at 0' });
   expect(fates(line([100], [cut(50, 0, 1000)]))).toEqual({ m100: '1100 cut on 0 at 1000' });
   expect(fates(line([100], [cut(500, 1)]))).toEqual({ m100: '1600 cut on 1 at 500' });
-  const back: Stage = { ...line([], [cut(50, 0, 200)]), acts: [idle, sender(0, 100), idle] };
+  const back: KernelSetup = { ...line([], [cut(50, 0, 200)]), acts: [idle, sender(0, 100), idle] };
   expect(fates(back)).toEqual({ m100: '900 cut on 0 at 200' });
 });
 
-test('a fibre healed before the message gets to the cut is as if never cut', () => {
+test('a message survives if the link heals before it reaches the cut', () => {
   expect(fates(line([100], [cut(50, 0), heal(600, 0)]))).toEqual({
     m100: '2100 delivered over 0 1',
   });
   expect(fates(line([100], [cut(50, 0), heal(601, 0)]))).toEqual({ m100: '600 cut on 0 at 500' });
-  // Two cuts on the way, one healed: it dies at the other.
+  // With two cuts on the route and one healed, the message is dropped at the other.
   expect(fates(line([100], [cut(50, 0), cut(60, 1), heal(70, 0)]))).toEqual({
     m100: '1600 cut on 1 at 500',
   });
 });
 
-test('tables learn of a cut after the detection delay; until then messages go and die', () => {
+test('routing avoids a cut link only after the detection delay', () => {
   expect(fates(triangle([100, 200_049, 200_051], [cut(50, 0)]))).toEqual({
     m100: '600 cut on 0 at 500',
     m200049: '200549 cut on 0 at 500',
@@ -131,7 +131,7 @@ test('tables learn of a cut after the detection delay; until then messages go an
   });
 });
 
-test('tables learn of a repair after the detection delay; messages sent before go the old way', () => {
+test('routing uses a healed link again only after the detection delay', () => {
   expect(fates(triangle([600_000, 699_999, 700_001], [cut(50, 0), heal(500_000, 0)]))).toEqual({
     m600000: '602000 delivered over 1 2',
     m699999: '701999 delivered over 1 2',
@@ -139,13 +139,13 @@ test('tables learn of a repair after the detection delay; messages sent before g
   });
 });
 
-test('a cut repaired before it was detected never reaches the tables', () => {
-  const stage = triangle([150_000, 250_000], [cut(50, 0), heal(100_050, 0)]);
-  expect(fates(stage)).toEqual({
+test('a cut that heals before detection never changes routing', () => {
+  const setup = triangle([150_000, 250_000], [cut(50, 0), heal(100_050, 0)]);
+  expect(fates(setup)).toEqual({
     m150000: '151000 delivered over 0',
     m250000: '251000 delivered over 0',
   });
-  // Cut again: detected counting from the second cut.
+  // After a second cut, the detection delay starts again.
   const again = triangle([250_000, 310_000], [cut(50, 0), heal(50_000, 0), cut(100_000, 0)]);
   expect(fates(again)).toEqual({
     m250000: '250500 cut on 0 at 500',
@@ -153,11 +153,11 @@ test('a cut repaired before it was detected never reaches the tables', () => {
   });
 });
 
-/** A - B takes 300 ms (fibre 0), then B - C (1), or B - D - C (2, 3). */
+/** A - B takes 300 ms (link 0), then B - C (link 1) or B - D - C (links 2 and 3). */
 const detour = (
   instants: readonly number[],
   interventions: readonly ResolvedIntervention[],
-): Stage => ({
+): KernelSetup => ({
   sites: 4,
   fibres: [
     [0, 1, 300_000],
@@ -169,21 +169,21 @@ const detour = (
   interventions,
 });
 
-test('a message on its way when the tables change takes a new way from the next site', () => {
+test('an in-flight message is rerouted at its next site when routing changes', () => {
   expect(fates(detour([100], [cut(50_000, 1)]))).toEqual({ m100: '302100 delivered over 0 2 3' });
-  // It reaches the mouth a little before the tables change: it dies at the cut.
+  // The message enters link 1 just before routing changes, and is dropped at the cut.
   expect(fates(detour([100], [cut(100_101, 1)]))).toEqual({ m100: '300600 cut on 1 at 500' });
-  // ... at that very moment it takes the new way.
+  // It arrives exactly when routing changes, and takes the detour.
   expect(fates(detour([100], [cut(100_100, 1)]))).toEqual({ m100: '302100 delivered over 0 2 3' });
-  // It has passed already.
+  // It has already been delivered when the link is cut.
   expect(fates(detour([100], [cut(301_500, 1)]))).toEqual({ m100: '301100 delivered over 0 1' });
 });
 
-test('where there is no way at all, a message follows the intact route and dies at the first cut', () => {
+test('with no route left, a message follows the original route and is dropped at the first cut', () => {
   expect(fates(line([1_000_000], [cut(50, 1)]))).toEqual({ m1000000: '1001500 cut on 1 at 500' });
   const both = line([1_000_000], [cut(50, 1), cut(60, 0)]);
   expect(fates(both)).toEqual({ m1000000: '1000500 cut on 0 at 500' });
-  // Replanned without a way: the same.
+  // The same applies when rerouting finds no route.
   expect(fates(detour([100], [cut(50_000, 1), cut(50_000, 2)]))).toEqual({
     m100: '300600 cut on 1 at 500',
   });
@@ -194,27 +194,27 @@ test('a site forwards while its host is down', () => {
   expect(fates(line([100], [crash(50, 2)]))).toEqual({ m100: '2100 down on -1 at -1' });
 });
 
-test('replicas at one site, and a replica to itself, are 50 us apart', () => {
-  const acts: Act[] = [sender(1, 100), sender(1, 200)];
-  const stage: Stage = { sites: 1, acts, hostSites: [0, 0] };
-  expect(fates(stage)).toEqual({ m100: '150 delivered over ', m200: '250 delivered over ' });
+test('a message within one site, or to the sender itself, takes 50 µs', () => {
+  const acts: ReplicaScript[] = [sender(1, 100), sender(1, 200)];
+  const setup: KernelSetup = { sites: 1, acts, hostSites: [0, 0] };
+  expect(fates(setup)).toEqual({ m100: '150 delivered over ', m200: '250 delivered over ' });
 });
 
-test('losses are as frequent as said, per fibre, and lie anywhere along it', () => {
+test('each link drops messages at its loss rate, at uniformly random positions', () => {
   const instants = Array.from({ length: 2000 }, (_, i) => 100 + i * 10);
-  const stage: Stage = {
+  const setup: KernelSetup = {
     ...line(instants, []),
     fibres: [
       [0, 1, 1000, 0.2],
       [1, 2, 1000, 0.2],
     ],
   };
-  const { kernel, watcher } = play(stage);
+  const { kernel, watcher } = startKernel(setup);
   kernel.runUntil(10_000_000);
   const lost = (fibre: number): Flight[] =>
     watcher.flights.filter(({ death }) => death?.why === 'loss' && death.fibre === fibre);
   const [first, second] = [lost(0), lost(1)];
-  // Binomial: 2000 * 0.2 within five deviations of 18; then 0.2 of the rest.
+  // Binomial: 2000 * 0.2 within five standard deviations of 18; then 0.2 of the survivors.
   expect(Math.abs(first.length - 400)).toBeLessThan(90);
   expect(Math.abs(second.length - (2000 - first.length) * 0.2)).toBeLessThan(85);
   const mean = first.reduce((sum, { death }) => sum + death!.where, 0) / first.length;
@@ -227,13 +227,13 @@ test('losses are as frequent as said, per fibre, and lie anywhere along it', () 
   expect(kernel.flights(0)).toEqual([]);
 });
 
-test('a client reaches a replica elsewhere over its access leg and the fibres, and back', () => {
-  const answer: Act = (_state, input, out) => {
+test('a request to a remote replica and its reply cross the access leg and the links', () => {
+  const answer: ReplicaScript = (_state, input, out) => {
     if (input.kind !== 'invoke') return;
     out.respond(input.request.id, { outcome: 'ok', answeredBy: [0] });
     out.respond(input.request.id, { outcome: 'ok', answeredBy: [0] });
   };
-  const { kernel, watcher, clients } = play({
+  const { kernel, watcher, clients } = startKernel({
     ...line([], []),
     acts: [idle, idle, answer],
     clientSites: [0],
@@ -262,8 +262,8 @@ test('a client reaches a replica elsewhere over its access leg and the fibres, a
   ]);
 });
 
-test('a client whose replica is down is told so', () => {
-  const { kernel, clients, watcher } = play({
+test('a request to a crashed replica fails with replica-down', () => {
+  const { kernel, clients, watcher } = startKernel({
     ...line([], []),
     clientSites: [0],
     interventions: [crash(50, 0), { kind: 'invoke', at: 100, client: 0, act: { slot: 0, id: 77 } }],
@@ -273,13 +273,13 @@ test('a client whose replica is down is told so', () => {
   expect(watcher.lines).toContain('110 request dies of down on -1 at -1');
 });
 
-test('cuts tell where each fibre is cut', () => {
-  const { kernel } = play(line([], [cut(10, 1, 250), cut(20, 1, 900), heal(30, 1)]));
+test('kernel.cuts reports the cut position of each link', () => {
+  const { kernel } = startKernel(line([], [cut(10, 1, 250), cut(20, 1, 900), heal(30, 1)]));
   const seen = [5, 10, 20, 30].map((t) => {
     kernel.runUntil(t);
     return kernel.cuts;
   });
-  // A second cut of a cut fibre changes nothing.
+  // Cutting an already cut link changes nothing.
   expect(seen).toEqual([
     [-1, -1],
     [-1, 250],
@@ -288,14 +288,14 @@ test('cuts tell where each fibre is cut', () => {
   ]);
 });
 
-test('flights shows recent deaths for as long as asked', () => {
-  const { kernel } = play(line([100], [cut(600, 0)]));
+test('kernel.flights includes messages dropped within the given time window', () => {
+  const { kernel } = startKernel(line([100], [cut(600, 0)]));
   kernel.runUntil(1000);
   expect(kernel.flights(400).map(({ fate }) => fate)).toEqual(['died']);
   expect(kernel.flights(399)).toEqual([]);
 });
 
-/** When each fibre is cut, from odd instants to odd instants; messages move at even ones. */
+/** An interval in which a link is cut. Cuts use odd times and messages even ones, to avoid ties. */
 interface CutTime {
   readonly fibre: number;
   readonly from: number;
@@ -303,8 +303,8 @@ interface CutTime {
   readonly where: number;
 }
 
-/** What cuts and delays do, read literally, for one message on a line whose tables never change. */
-function reading(sentAt: number, cuts: readonly CutTime[]): string {
+/** Reference model of one message's outcome on the line topology, without rerouting. */
+function expectedFate(sentAt: number, cuts: readonly CutTime[]): string {
   for (const fibre of [0, 1]) {
     const enter = sentAt + fibre * 1000;
     const ends = cuts
@@ -321,7 +321,7 @@ function reading(sentAt: number, cuts: readonly CutTime[]): string {
   return `${sentAt + 2000} delivered over 0 1`;
 }
 
-test('however fibres are cut and healed, each message ends as the definition says', () => {
+test('under random cuts and heals, each message’s outcome matches the reference model', () => {
   const odd = fc.integer({ min: 0, max: 5000 }).map((x) => 2 * x + 1);
   const fibreCuts = (fibre: number): fc.Arbitrary<CutTime[]> =>
     fc.uniqueArray(odd, { maxLength: 8 }).chain((times) => {
@@ -349,15 +349,15 @@ test('however fibres are cut and healed, each message ends as the definition say
         cut(from, fibre, where),
         heal(until, fibre),
       ]);
-      const stage = { ...line(instants, interventions), detectionDelay: 60_000_000 };
-      const expected = instants.map((at) => [`m${at}`, reading(at, cuts)]);
-      expect(fates(stage)).toEqual(Object.fromEntries(expected));
+      const setup = { ...line(instants, interventions), detectionDelay: 60_000_000 };
+      const expected = instants.map((at) => [`m${at}`, expectedFate(at, cuts)]);
+      expect(fates(setup)).toEqual(Object.fromEntries(expected));
     }),
     { numRuns: 300 },
   );
 });
 
-test('on any network with any cuts every message ends, on a route without gaps', () => {
+test('on random networks with random cuts, every message is delivered or dropped on a contiguous route', () => {
   const cases = fc.record({
     extra: fc.array(fc.tuple(fc.nat(4), fc.nat(4), fc.integer({ min: 1, max: 9000 })), {
       maxLength: 6,
@@ -387,7 +387,7 @@ test('on any network with any cuts every message ends, on a route without gaps',
       const interventions = changes.map(([at, fibre, down, where]) =>
         down ? cut(at, fibre % fibres.length, where) : heal(at, fibre % fibres.length),
       );
-      const { kernel, watcher } = play({
+      const { kernel, watcher } = startKernel({
         sites: 5,
         fibres,
         detectionDelay: delay,

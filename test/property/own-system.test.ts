@@ -4,33 +4,33 @@ import { expect, test } from 'vitest';
 import { createSimulation, resolveScenario } from '../../src/engine/index.ts';
 import type { Run, Scenario } from '../../src/engine/index.ts';
 import { systemOf, textIn } from '../../src/engine/internal.ts';
-import { firstRun } from '../../src/files/run-file.ts';
+import { firstRun } from '../../src/scenario-io/run-file.ts';
 import { encodeLink } from '../../src/share/link.ts';
-import { draftLink, draftOf, draftText, reducedIn } from '../../src/store/draft/draft.ts';
-import { without } from '../../src/store/draft/edits.ts';
-import { withName } from '../../src/store/draft/names.ts';
-import { openFragment, openText, textOf } from '../../src/store/files/documents.ts';
-import type { Opened } from '../../src/store/files/documents.ts';
+import { draftLink, draftFromRun, draftText, reducedIn } from '../../src/store/editor/draft.ts';
+import { removeEntity } from '../../src/store/editor/edits.ts';
+import { withName } from '../../src/store/editor/names.ts';
+import { openFragment, openText, runFileText } from '../../src/store/persistence/documents.ts';
+import type { OpenResult } from '../../src/store/persistence/documents.ts';
 
 const FILE = readFileSync(
   new URL('../../src/engine/systems/cricket.json', import.meta.url),
   'utf8',
 );
 
-function runIn(opened: Opened): Run {
+function runIn(opened: OpenResult): Run {
   if (!opened.ok) throw new Error(JSON.stringify(opened.notice));
   return opened.link.run;
 }
-const recordIn = (opened: Opened) => systemOf(runIn(opened).scenario)?.record;
+const recordIn = (opened: OpenResult) => systemOf(runIn(opened).scenario)?.record;
 
 const RUN = runIn(openText(FILE));
 const RECORD = recordIn(openText(FILE))!;
-const DRAFT = draftOf(RUN)!;
+const DRAFT = draftFromRun(RUN)!;
 
 test('the example opens without a warning, and is the same as a run file, a draft and a link', () => {
   expect(openText(FILE)).not.toHaveProperty('doubt');
   expect(RECORD.text?.en?.['name']).toBe('Cricket score');
-  expect(recordIn(openText(textOf(RUN, 1)))).toEqual(RECORD);
+  expect(recordIn(openText(runFileText(RUN, 1)))).toEqual(RECORD);
   expect(recordIn(openText(draftText(DRAFT)))).toEqual(RECORD);
   expect(recordIn(openFragment(draftLink(DRAFT)))).toEqual(RECORD);
 });
@@ -54,7 +54,9 @@ test('a built-in name does not make a file the built-in system', () => {
 });
 
 test('a saved run whose system is damaged is refused at that field', () => {
-  expect(openText(textOf(RUN).replace('"reading":"stale-reads"', '"reading":"x"'))).toMatchObject({
+  expect(
+    openText(runFileText(RUN).replace('"reading":"stale-reads"', '"reading":"x"')),
+  ).toMatchObject({
     notice: { parameters: { field: 'scenario.system.scoreboard.1.reading', id: 'x' } },
   });
 });
@@ -80,10 +82,10 @@ test.each([
 
 test.each([
   ['a file', DRAFT],
-  ['a built-in system', draftOf(firstRun('trains'))!],
+  ['a built-in system', draftFromRun(firstRun('trains'))!],
 ])('deleting a client of %s leaves out the tries that need it, and keeps the rest', (_, whole) => {
   expect(reducedIn(whole)).toEqual([]);
-  const draft = without(whole, 'client', 'kabir');
+  const draft = removeEntity(whole, 'client', 'kabir');
   expect(reducedIn(draft)).toEqual(['tries']);
   const record = recordIn(openText(draftText(draft)))!;
   expect(record.tries).toEqual([]);

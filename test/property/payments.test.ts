@@ -1,11 +1,11 @@
-/** A bank's book of one customer, whatever comes twice, late, or after what undoes it. */
+/** A bank account under duplicated, late and reordered postings and their undos. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { account, accountOf } from '../../src/engine/data/account/record.ts';
+import { account, accountOf } from '../../src/engine/datatypes/account/record.ts';
 import type { Change, Content, OperationId } from '../../src/engine/model.ts';
 import '../seeded.ts';
 
-interface Asked {
+interface Posting {
   readonly id: OperationId;
   readonly change: Change;
 }
@@ -17,8 +17,8 @@ const act = (name: string, fields: Record<string, number>): Change => ({
   fields,
 });
 
-/** Each posting, and for some of them what undoes it, under an id of its own. */
-const wishes = fc.array(
+/** Random postings. Those marked `undone` are followed by an undo with its own id. */
+const postingPlans = fc.array(
   fc.record({
     name: fc.constantFrom('take', 'give', 'hold-to-take'),
     amount: fc.integer({ min: 1, max: 80 }),
@@ -27,14 +27,16 @@ const wishes = fc.array(
   { minLength: 1, maxLength: 6 },
 );
 
-const asksOf = (drawn: readonly { name: string; amount: number; undone: boolean }[]): Asked[] =>
+const postingsOf = (
+  drawn: readonly { name: string; amount: number; undone: boolean }[],
+): Posting[] =>
   drawn.flatMap(({ name, amount, undone }, i) => [
     { id: i + 1, change: act(name, { amount }) },
     ...(undone ? [{ id: 100 + i, change: act('undo', { of: i + 1 }) }] : []),
   ]);
 
-function after(asks: readonly Asked[], from: Content): Content {
-  return asks.reduce(
+function after(postings: readonly Posting[], from: Content): Content {
+  return postings.reduce(
     (content, { id, change }) => account.change(content, change, { replica: 0, id }) ?? content,
     from,
   );
@@ -42,23 +44,27 @@ function after(asks: readonly Asked[], from: Content): Content {
 
 const start = account.initial(BALANCE);
 
-test('whatever comes again changes nothing, and gets the same answer', () => {
-  const property = fc.property(wishes, fc.array(fc.nat(20), { maxLength: 20 }), (drawn, again) => {
-    const asks = asksOf(drawn);
-    const once = after(asks, start);
-    const repeated = again.map((i) => asks[i % asks.length]!);
-    const twice = after(repeated, once);
-    expect(twice).toEqual(once);
-    for (const { id, change } of asks)
-      expect(account.told!(twice, id, change)).toBe(account.told!(once, id, change));
-  });
+test('a repeated posting changes nothing and gets the same reply', () => {
+  const property = fc.property(
+    postingPlans,
+    fc.array(fc.nat(20), { maxLength: 20 }),
+    (drawn, again) => {
+      const postings = postingsOf(drawn);
+      const once = after(postings, start);
+      const repeated = again.map((i) => postings[i % postings.length]!);
+      const twice = after(repeated, once);
+      expect(twice).toEqual(once);
+      for (const { id, change } of postings)
+        expect(account.told!(twice, id, change)).toBe(account.told!(once, id, change));
+    },
+  );
   fc.assert(property);
 });
 
-test('what was undone leaves nothing, before or after what it undoes', () => {
-  const property = fc.property(wishes, fc.infiniteStream(fc.nat(1000)), (drawn, dice) => {
-    const asks = asksOf(drawn.map((wish) => ({ ...wish, undone: true })));
-    const mixed = asks
+test('an undo cancels its posting, whichever arrives first', () => {
+  const property = fc.property(postingPlans, fc.infiniteStream(fc.nat(1000)), (drawn, dice) => {
+    const postings = postingsOf(drawn.map((plan) => ({ ...plan, undone: true })));
+    const mixed = postings
       .map((ask) => ({ ask, at: dice.next().value }))
       .toSorted((a, b) => a.at - b.at)
       .map(({ ask }) => ask);
@@ -67,12 +73,12 @@ test('what was undone leaves nothing, before or after what it undoes', () => {
   fc.assert(property);
 });
 
-test('nobody takes more than there is, and is told no each time', () => {
+test('an overdraft is declined, and so is its retry', () => {
   const take = act('take', { amount: BALANCE + 1 });
   const content = account.change(start, take, { replica: 0, id: 1 })!;
   expect(content.data).toBe(BALANCE);
   expect(account.told!(content, 1, take)).toBe('insufficient');
-  // Not even once there would be enough.
+  // The retry is declined even once the balance would cover it.
   const richer = after(
     [
       { id: 2, change: act('give', { amount: 50 }) },
@@ -84,7 +90,7 @@ test('nobody takes more than there is, and is told no each time', () => {
   expect(account.told!(richer, 1, take)).toBe('insufficient');
 });
 
-test('what is held is gone for others, and comes back only if it is undone', () => {
+test('a held debit applies at once and returns only if undone; a held credit applies on settlement', () => {
   const hold = { id: 1, change: act('hold-to-take', { amount: 60 }) };
   const held = after([hold], start);
   expect(held.data).toBe(40);

@@ -1,11 +1,10 @@
 /**
- * The oracle of the offline checks, and what they are timed against: Wing & Gong's search with Lowe's
- * memory of configurations, and nothing else. It shares no line with what it judges; its models are
- * objects that really run, so that random histories can be made from them, too.
+ * Oracle and timing baseline for the offline checkers: plain Wing & Gong search with Lowe's memoization. It shares
+ * no code with the checkers. Its models are executable, so they also generate random histories.
  */
 import type { RecordedEvent, RecordedModel } from '../../src/engine/index.ts';
 
-/** What an object answers and is afterwards; null: it refuses, and stays as it is. */
+/** A model's result and next state. Null means that the operation is refused, with no change. */
 type Reaction = readonly [answer: unknown, state: unknown] | null;
 type Table = Readonly<Record<string, unknown>>;
 
@@ -31,13 +30,13 @@ function transaction(
   return [answer, after];
 }
 
-/** One whose answers its state decides. */
+/** The models whose results are determined by their state. */
 export type PlainModel = Exclude<
   RecordedModel,
   'unordered-queue' | 'unchecked' | 'merging' | 'eventual-set' | 'eventual-counter'
 >;
 
-/** Every model as the object it promises to be. */
+/** The sequential specification of each model. */
 export const OBJECTS: Readonly<
   Record<PlainModel, (state: never, f: string, asked: never) => Reaction>
 > = {
@@ -96,19 +95,20 @@ interface Operation {
 const same = (a: unknown, b: unknown): boolean =>
   a === b || JSON.stringify(a) === JSON.stringify(b);
 const equal = (a: Uint32Array, b: Uint32Array): boolean => a.every((word, i) => word === b[i]);
-const LOOKS: readonly string[] = ['read', 'get'];
+const READS: readonly string[] = ['read', 'get'];
 
-/** The state after an operation, or undefined if the object would not have answered so. */
+/** Returns the state after the operation, or undefined if the model contradicts its result. */
 function after(model: PlainModel, state: unknown, operation: Operation): unknown {
   const { f, asked, answered, type } = operation;
   const reaction = react(model, state, f, asked);
   if (type === 'fail') return reaction === null ? state : undefined;
   if (reaction === null) return undefined;
-  const told = type === 'ok' && (LOOKS.includes(f) || ['update', 'txn', 'dequeue'].includes(f));
-  return told && !same(reaction[0], answered) ? undefined : reaction[1];
+  const hasResult =
+    type === 'ok' && (READS.includes(f) || ['update', 'txn', 'dequeue'].includes(f));
+  return hasResult && !same(reaction[0], answered) ? undefined : reaction[1];
 }
 
-/** Those that constrain or may explain a history. */
+/** Collects the operations, dropping incomplete reads and failures that assert nothing. */
 function operationsOf(model: PlainModel, events: readonly RecordedEvent[]): Operation[] {
   const open = new Map<number | string, Operation>();
   const done: Operation[] = [];
@@ -120,18 +120,18 @@ function operationsOf(model: PlainModel, events: readonly RecordedEvent[]): Oper
     }
     const operation = open.get(process)!;
     open.delete(process);
-    // Jepsen's read of null: nobody was told anything.
+    // In Jepsen, a read of null carries no information.
     const mute = model === 'cas-jepsen' && type === 'ok' && f === 'read' && value === null;
     const asserts = type === 'ok' ? !mute : model === 'cas-strict' && f === 'cas';
     if (type === 'info') done.push(operation);
     else if (asserts) done.push({ ...operation, type, answered: value, end: position });
   });
   return [...done, ...open.values()]
-    .filter(({ f, type }) => !(LOOKS.includes(f) && type === 'info'))
+    .filter(({ f, type }) => !(READS.includes(f) && type === 'info'))
     .sort((a, b) => a.call - b.call);
 }
 
-/** A call, or the end of the task whose call has this entry's `task`. */
+/** A call or return in the linked list. A call's `end` points to its return; a return's is null. */
 interface Entry {
   readonly task: number;
   readonly at: number;
@@ -162,7 +162,7 @@ function ringOf(operations: readonly Operation[]): Entry {
     const last = entry(task, end, null);
     return [entry(task, call, last), last];
   });
-  // Infinity - Infinity is no order.
+  // Compare for equality first: Infinity - Infinity is NaN.
   entries.sort((a, b) => (a.at === b.at ? 0 : a.at - b.at));
   const head = entry(-1, -1, null);
   [head, ...entries].forEach((each, i, all) => {
@@ -172,8 +172,8 @@ function ringOf(operations: readonly Operation[]): Entry {
   return head;
 }
 
-/** Whether some order of one object's operations explains its events. */
-export function explained(
+/** True if the events of a single object are linearizable. */
+export function isLinearizablePlain(
   model: PlainModel,
   init: unknown,
   events: readonly RecordedEvent[],
@@ -209,7 +209,7 @@ export function explained(
       entry = entry.next;
       continue;
     }
-    // An end that nothing has passed: the last choice was wrong.
+    // Reached the return of an operation that is not linearized yet: backtrack.
     const choice = choices.pop();
     if (!choice) return false;
     ({ entry, state } = choice);

@@ -5,7 +5,7 @@ import { EventQueue } from '../../src/engine/kernel/event-queue.ts';
 
 const FAR = 2 ** 40;
 
-/** How far ahead events are pushed: ties, neighbours, minutes, weeks. */
+/** Push delays: ties, near ties, hours and weeks. */
 const ahead = fc.oneof(
   fc.constant(0),
   fc.nat(3),
@@ -13,7 +13,7 @@ const ahead = fc.oneof(
   fc.integer({ min: 2 ** 33 - 2, max: 2 ** 33 + 2 }),
   fc.integer({ min: 0, max: FAR }),
 );
-/** null = pop, a number = push that far after the last popped event. */
+/** Null pops. A number pushes an event that long after the last popped one. */
 const script = fc.array(fc.option(ahead, { freq: 2 }), { maxLength: 400 });
 
 function popNext(queue: EventQueue): { time: number; value: number } {
@@ -21,7 +21,7 @@ function popNext(queue: EventQueue): { time: number; value: number } {
   return { time, value: queue.pop() };
 }
 
-test('events come in the order of a stable sort by time, however far ahead they lie', () => {
+test('events pop in stable time order, however far ahead they are scheduled', () => {
   fc.assert(
     fc.property(script, (steps) => {
       const queue = new EventQueue();
@@ -47,7 +47,7 @@ test('events come in the order of a stable sort by time, however far ahead they 
   );
 });
 
-test('a clone goes on alone, and both give the same events', () => {
+test('a cloned queue is independent and yields the same events', () => {
   fc.assert(
     fc.property(script, script, (before, after) => {
       const queue = new EventQueue();
@@ -71,7 +71,7 @@ test('a clone goes on alone, and both give the same events', () => {
   );
 });
 
-test('ties keep their order over millions of events, like a queue with an explicit sequence', () => {
+test('ties stay in insertion order over millions of events, as in a reference heap', () => {
   const queue = new EventQueue();
   const slow = new TinyQueue<{ time: number; value: number }>(
     [],
@@ -79,7 +79,7 @@ test('ties keep their order over millions of events, like a queue with an explic
   );
   let random = 1;
   let [now, value, wrong] = [0, 0, 0];
-  // Three times the sequence numbers of one key, with about 50 pending and many at one microsecond.
+  // Three times the 2^20 sequence numbers that fit in a key, with about 50 events pending and many ties.
   for (; value < 3 * 2 ** 20; value++) {
     random = (Math.imul(random, 1664525) + 1013904223) >>> 0;
     const time = now + (random >>> 28);
@@ -93,7 +93,7 @@ test('ties keep their order over millions of events, like a queue with an explic
   expect(wrong).toBe(0);
 });
 
-test('an event pushed after a look at a far one, and before it, comes first', () => {
+test('an earlier event pushed after peeking at a distant one pops first', () => {
   const queue = new EventQueue();
   queue.push(FAR, 1);
   expect(queue.nextTime()).toBe(FAR);
@@ -106,6 +106,6 @@ test('an event pushed after a look at a far one, and before it, comes first', ()
   ]);
 });
 
-test('taking from an empty queue is an error', () => {
+test('popping an empty queue throws', () => {
   expect(() => new EventQueue().pop()).toThrow(RangeError);
 });

@@ -1,11 +1,11 @@
-/** Random histories of every recorded model: of an object that mostly tells the truth. */
+/** Generates mostly correct random histories for every recorded model. */
 import type { RecordedEvent, RecordedHistory } from '../../src/engine/index.ts';
 import { react } from './plain-search.ts';
 import type { PlainModel } from './plain-search.ts';
 
 type Take = (below: number) => number;
 
-/** What a client may ask of each model, drawn from few values so that they meet. */
+/** Draws an operation for a model, from few values so that operations conflict. */
 type Asks = (take: Take, fresh: number) => [string, unknown];
 const ASKS: Readonly<Record<PlainModel, Asks>> = {
   register: (take, fresh) => (take(2) ? ['read', null] : ['write', fresh]),
@@ -44,7 +44,7 @@ const ASKS: Readonly<Record<PlainModel, Asks>> = {
   counter: (take) => (take(2) ? ['read', null] : ['add', 1 + take(3)]),
 };
 
-/** No value is written twice. */
+/** Draws a transaction whose written values are unique. */
 function steps(take: Take, fresh: number, writes: string): [string, unknown] {
   const step = (i: number): unknown => {
     const key = 'xy'[take(2)]!;
@@ -74,22 +74,22 @@ export const MODELS = Object.keys(ASKS) as PlainModel[];
 interface Pending {
   readonly f: string;
   readonly asked: unknown;
-  /** What the object did about it, once it took effect: an answer, or a refusal. */
+  /** The result once the operation has taken effect. Null until then. */
   done: { readonly answer: unknown; readonly refused: boolean } | null;
 }
 
 interface Shape {
   readonly processes?: number;
   readonly operations?: number;
-  /** Of a hundred answers, how many are what the object would have said at another time. */
+  /** Percentage of results computed from a random earlier state. */
   readonly lies?: number;
-  /** Of sixteen ends, how many are never told. */
+  /** How many in 16 operations end with an unknown outcome. */
   readonly losses?: number;
-  /** What clients ask instead of what is usual for the model. */
+  /** Overrides the model's default operation generator. */
   readonly asks?: Asks;
 }
 
-/** Reads numbers as the doings of clients. */
+/** Decodes random numbers into a history of the model. */
 export function recordedFrom(
   model: PlainModel,
   numbers: readonly number[],
@@ -127,25 +127,25 @@ export function recordedFrom(
       put('invoke', f, value);
       continue;
     }
-    const deed = take(16);
-    if (deed < 5) {
+    const choice = take(16);
+    if (choice < 5) {
       takeEffect(operation);
       continue;
     }
-    if (deed === 5 && limbo.length > 0) {
+    if (choice === 5 && limbo.length > 0) {
       takeEffect(limbo[take(limbo.length)]!);
       continue;
     }
     pending[process] = null;
-    if (deed > 15 - losses) {
+    if (choice > 15 - losses) {
       put('info', operation.f, operation.asked);
       names[process]! += processes;
       limbo.push(operation);
-    } else if (deed === 6 && model !== 'cas-strict' && (!operation.done || take(100) < lies)) {
+    } else if (choice === 6 && model !== 'cas-strict' && (!operation.done || take(100) < lies)) {
       put('fail', operation.f, operation.asked);
     } else {
       takeEffect(operation);
-      // A lie may also be a yes to what was refused.
+      // A wrong result may also report a refused operation as ok.
       const refused = operation.done!.refused && take(100) >= lies;
       put(refused ? 'fail' : 'ok', operation.f, refused ? operation.asked : answer(operation));
     }

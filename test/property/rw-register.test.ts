@@ -1,9 +1,9 @@
-/** Transactions on registers: the model that is said to hold against trying every order, and long histories. */
+/** Checks the read-write register isolation checker against brute force, and on long histories. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { historyOf, JUDGED_MODELS } from '../../src/cli/bench/workloads.ts';
 import { transactionOf } from '../../src/engine/checker/steps.ts';
-import type { Transaction } from '../../src/engine/checker/steps.ts';
+import type { RecordedTransaction } from '../../src/engine/checker/steps.ts';
 import {
   ISOLATION,
   judgeIsolation,
@@ -11,14 +11,14 @@ import {
   operationsOf,
 } from '../../src/engine/index.ts';
 import type { RecordedEvent } from '../../src/engine/index.ts';
-import { writeHistories } from '../../src/records/write.ts';
-import { judged } from '../records/reading.ts';
+import { writeHistories } from '../../src/history-io/write.ts';
+import { judged } from '../history-io/history-files.ts';
 import { recordedFrom } from './random-histories.ts';
 
 type State = ReadonlyMap<string, unknown>;
 
-/** What it leaves; null: it cannot have read that there. */
-function after({ type, steps }: Transaction, state: State): State | null {
+/** Returns the state after the transaction, or null if its reads contradict `state`. */
+function after({ type, steps }: RecordedTransaction, state: State): State | null {
   const own = new Map(state);
   for (const { f, key, value } of steps) {
     if (f === 'w') own.set(key, value);
@@ -27,10 +27,13 @@ function after({ type, steps }: Transaction, state: State): State | null {
   return own;
 }
 
-/** `isSnapshot`: one may read an earlier state, if nothing that it writes has changed since. */
+/**
+ * True if a valid order exists. With `isSnapshot`, a transaction may read an earlier state provided that no key it
+ * writes has changed since.
+ */
 function hasOrder(
-  left: readonly Transaction[],
-  isFirst: (a: Transaction, b: Transaction) => boolean,
+  left: readonly RecordedTransaction[],
+  isFirst: (a: RecordedTransaction, b: RecordedTransaction) => boolean,
   isSnapshot: boolean,
   states: readonly State[] = [new Map()],
 ): boolean {
@@ -51,15 +54,18 @@ function hasOrder(
   );
 }
 
-const inTime = (a: Transaction, b: Transaction): boolean => a.end < b.call;
+const inTime = (a: RecordedTransaction, b: RecordedTransaction): boolean => a.end < b.call;
 const LEVELS = [
   [inTime, false],
-  [(a: Transaction, b: Transaction) => a.process === b.process && inTime(a, b), false],
+  [
+    (a: RecordedTransaction, b: RecordedTransaction) => a.process === b.process && inTime(a, b),
+    false,
+  ],
   [() => false, false],
   [() => false, true],
 ] as const;
 
-test('the model that holds is the strongest that some order keeps', () => {
+test('reports the strongest isolation level for which brute force finds an order', () => {
   const numbers = fc.array(fc.nat(1_000_000), { minLength: 60, maxLength: 130, size: 'max' });
   const found = new Set<number>();
   fc.assert(
@@ -75,8 +81,8 @@ test('the model that holds is the strongest that some order keeps', () => {
         ...history,
         ...(isUntimed && { isUntimed }),
       });
-      const said = ISOLATION.slice(0, LEVELS.length).findIndex((model) => model === holds);
-      expect([verdict, said, isUnproven]).toEqual([
+      const reported = ISOLATION.slice(0, LEVELS.length).findIndex((model) => model === holds);
+      expect([verdict, reported, isUnproven]).toEqual([
         level === from ? 'ok' : 'violated',
         level,
         undefined,
@@ -87,33 +93,33 @@ test('the model that holds is the strongest that some order keeps', () => {
   expect(found.size).toBe(LEVELS.length + 1);
 });
 
-test('the search for a serial order agrees with the general one on crowded histories', () => {
+test('the specialized search agrees with the general one on highly concurrent histories', () => {
   const verdicts = new Set<string>();
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 40_000 }), fc.nat(), (seed, which) => {
       const history = historyOf('rw-register', { events: 80, seed, clients: 7, keys: 3, lost: 60 });
-      // One answer is moved to an earlier event, which may leave no order.
+      // Move one completion earlier, which may break linearizability.
       const ends = operationsOf(history.events).filter(({ type }) => type === 'ok');
       const { call, end } = ends[which % ends.length]!;
       const events = history.events.toSpliced(end, 1).toSpliced(call + 1, 0, history.events[end]!);
-      // A value of another key that is written twice and read makes it ambiguous.
+      // A value that is written twice and read is ambiguous, which forces the general search.
       const twice = ['w', 'w', 'r'].flatMap((f) =>
         (['invoke', 'ok'] as const).map((type): RecordedEvent => {
           return { process: 'other', type, f: 'txn', key: null, value: [[f, 'other', 1]] };
         }),
       );
-      const [swift, general] = [events, [...twice, ...events]].map(
+      const [specialized, general] = [events, [...twice, ...events]].map(
         (each) => judgeLinearizable({ ...history, events: each }, { explained: false }).firstBad,
       );
-      verdicts.add(swift === null ? 'ok' : 'violated');
-      expect(swift).toBe(general === null ? null : general! - twice.length);
+      verdicts.add(specialized === null ? 'ok' : 'violated');
+      expect(specialized).toBe(general === null ? null : general! - twice.length);
     }),
     { numRuns: process.env['PROVE'] ? 5000 : 300 },
   );
   expect(verdicts.size).toBe(2);
 });
 
-test('transactions that had an order stay serializable however they are shuffled', () => {
+test('a serializable history stays serializable when shuffled and checked without timing', () => {
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 40_000 }), (seed) => {
       const history = historyOf('rw-register', { events: 160, seed, keys: 4, lost: 0 });
@@ -130,16 +136,19 @@ test('transactions that had an order stay serializable however they are shuffled
   );
 });
 
-test.each(JUDGED_MODELS)('%s: with keys that rotate, steps grow as the events do', (model) => {
-  const [few, many] = [2000, 20_000].map((events) => {
-    const history = historyOf(model, {
-      events,
-      clients: 5,
-      writes: 8,
-      lost: model === 'bank' ? 0 : 10,
+test.each(JUDGED_MODELS)(
+  '%s: with rotating keys, search steps grow linearly with the history',
+  (model) => {
+    const [few, many] = [2000, 20_000].map((events) => {
+      const history = historyOf(model, {
+        events,
+        clients: 5,
+        writes: 8,
+        lost: model === 'bank' ? 0 : 10,
+      });
+      return judged(writeHistories([history], 'jsonl')).judgement;
     });
-    return judged(writeHistories([history], 'jsonl')).judgement;
-  });
-  expect([few!.verdict, many!.verdict]).toEqual(['ok', 'ok']);
-  expect(many!.steps).toBeLessThan(15 * few!.steps);
-});
+    expect([few!.verdict, many!.verdict]).toEqual(['ok', 'ok']);
+    expect(many!.steps).toBeLessThan(15 * few!.steps);
+  },
+);

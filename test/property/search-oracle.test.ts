@@ -1,12 +1,12 @@
 /**
- * The offline check against a plain search that shares no line with it, on random short histories of
- * every model: the verdict on every prefix, and the proof of each violation.
+ * Compares the offline checker with an independent brute-force search on short random histories of every model:
+ * the verdict on every prefix, and the witness of each violation.
  */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { knownAt, objectsOf } from '../../src/engine/checker/search/objects.ts';
+import { operationsUntil, objectsOf } from '../../src/engine/checker/search/objects.ts';
 import { sourcesOf } from '../../src/engine/checker/search/sources.ts';
-import { Part } from '../../src/engine/checker/search/witness.ts';
+import { HistorySubset } from '../../src/engine/checker/search/witness.ts';
 import {
   isTransactional,
   judgeIsolation,
@@ -14,11 +14,11 @@ import {
   operationsOf,
 } from '../../src/engine/index.ts';
 import type { RecordedEvent, RecordedHistory, RecordedOperation } from '../../src/engine/index.ts';
-import { explained } from './plain-search.ts';
+import { isLinearizablePlain } from './plain-search.ts';
 import type { PlainModel } from './plain-search.ts';
 import { MODELS, recordedFrom } from './random-histories.ts';
 
-/** Of each model: 7,000 in all, or a tenth. */
+/** Runs per model: 7,000 in total with PROVE, otherwise a tenth. */
 const RUNS = process.env['PROVE'] ? 500 : 50;
 const numbers = fc.array(fc.nat(1_000_000), { minLength: 30, maxLength: 130, size: 'max' });
 const shapes = fc.record({
@@ -27,7 +27,7 @@ const shapes = fc.record({
   losses: fc.integer({ min: 0, max: 3 }),
 });
 
-/** Registers that contradict themselves twice: first by an order that nobody tells. */
+/** Regression input: a register history with two violations, the first from an implied order. */
 const DATED_LATE: [number[], { processes: number; lies: number; losses: number }] = [
   [
     164889, 0, 0, 0, 307068, 999943, 0, 56259, 0, 0, 19, 861671, 10, 13, 7, 0, 0, 13, 0, 0, 0, 0, 0,
@@ -41,17 +41,17 @@ let histories = 0;
 let violated = 0;
 
 const isExplained = ({ model, init, events }: RecordedHistory): boolean =>
-  explained(model as PlainModel, init, events);
+  isLinearizablePlain(model as PlainModel, init, events);
 
 const judge = (history: RecordedHistory) =>
   isTransactional(history.model)
     ? judgeIsolation(history, { explained: false })
     : judgeLinearizable(history, { explained: false });
 
-test.each(MODELS)('%s: the verdict on every prefix', (model) => {
+test.each(MODELS)('%s: matches the oracle’s verdict on every prefix', (model) => {
   fc.assert(
     fc.property(numbers, shapes, (ns, shape) => {
-      // Whatever is in a queue may be in any order: the plain search takes long for few.
+      // Queue contents can be in any order, so the oracle is slow even for few operations.
       const operations = model === 'queue' ? 9 : 12;
       const history = recordedFrom(model, ns, { ...shape, operations });
       const { events } = history;
@@ -74,12 +74,12 @@ test.each(MODELS)('%s: the verdict on every prefix', (model) => {
   );
 });
 
-test('the histories were of both kinds', () => {
+test('the random histories included both linearizable and violating ones', () => {
   expect(violated).toBeGreaterThan(histories / 20);
   expect(violated).toBeLessThan(histories / 2);
 });
 
-/** Operations as a history of their own; a mutex as the register it is, so that one can be set. */
+/** Builds a history of only these operations. A mutex becomes a CAS register, so that it can be written. */
 function alone(
   { model, init }: RecordedHistory,
   operations: readonly RecordedOperation[],
@@ -97,7 +97,7 @@ function alone(
 }
 
 test.each(MODELS.filter((model) => !isTransactional(model)))(
-  '%s: a proof is a violation by itself, and needs each of its members',
+  '%s: a witness is non-linearizable by itself, and minimal',
   (model) => {
     let proofs = 0;
     fc.assert(
@@ -106,11 +106,11 @@ test.each(MODELS.filter((model) => !isTransactional(model)))(
         const { firstBad, witness } = judgeLinearizable(history);
         if (firstBad === null) return;
         proofs++;
-        const known = knownAt(objectsOf(history)[0]!, firstBad);
-        const part = new Part(model, known, sourcesOf(model, known)!, witness!.operations);
+        const known = operationsUntil(objectsOf(history)[0]!, firstBad);
+        const part = new HistorySubset(model, known, sourcesOf(model, known)!, witness!.operations);
         expect(isExplained(alone(history, part.operations))).toBe(false);
         for (const member of witness!.operations) {
-          // With whoever could have its answer from it, or the rest would lack a source.
+          // Also removes operations that may have read from `member`, which would lack a source.
           const rest = part.without([member]);
           expect(rest.members).not.toContain(member);
           expect(isExplained(alone(history, rest.operations))).toBe(true);
@@ -123,13 +123,13 @@ test.each(MODELS.filter((model) => !isTransactional(model)))(
   },
 );
 
-test('of a register a read goes alone, and a write with its reads', () => {
+test('a register witness becomes linearizable without any one read, or any write and its reads', () => {
   fc.assert(
     fc.property(numbers, shapes, (ns, shape) => {
       const history = recordedFrom('register', ns, { ...shape, lies: 30 });
       const { firstBad, witness } = judgeLinearizable(history);
       if (firstBad === null) return;
-      const known = knownAt(operationsOf(history.events), firstBad);
+      const known = operationsUntil(operationsOf(history.events), firstBad);
       const members = known.filter(({ index }) => witness!.operations.includes(index));
       expect(isExplained(alone(history, members))).toBe(false);
       for (const gone of members) {
@@ -148,8 +148,8 @@ test('of a register a read goes alone, and a write with its reads', () => {
 const made = ({ f, asked }: RecordedOperation): unknown =>
   f === 'cas' ? (asked as unknown[])[1] : asked;
 
-test('what a proof says is so: who came before whom, and which answers would have been fine', () => {
-  let circles = 0;
+test('a witness’s cycle edges and suggested results are true of the history', () => {
+  let cycles = 0;
   fc.assert(
     fc.property(
       numbers,
@@ -161,7 +161,7 @@ test('what a proof says is so: who came before whom, and which answers would hav
         if (firstBad === null) return;
         const { edges, blame, fine } = witness!;
         const operations = operationsOf(history.events);
-        if (edges.length > 0) circles++;
+        if (edges.length > 0) cycles++;
         edges.forEach(({ from, to, why }, at) => {
           expect(edges[(at + 1) % edges.length]!.from).toBe(to);
           const [a, b] = [operations[from]!, operations[to]!];
@@ -183,5 +183,5 @@ test('what a proof says is so: who came before whom, and which answers would hav
     ),
     { numRuns: 10 * RUNS },
   );
-  expect(circles).toBeGreaterThan(RUNS / 2);
+  expect(cycles).toBeGreaterThan(RUNS / 2);
 });

@@ -9,8 +9,8 @@ import { ENGINE_REVISION } from '../../src/engine/scenario/types.ts';
 import type { Intervention, Run, Scenario } from '../../src/engine/scenario/types.ts';
 import { fromBase64Url, toBase64Url } from '../../src/share/bytes.ts';
 import { BRANCHES_MAX, COMPARED_MAX } from '../../src/share/others.ts';
-import { LINK_LENGTH_MAX, UNSAID, decodeLink, encodeLink } from '../../src/share/link.ts';
-import type { Link } from '../../src/share/link.ts';
+import { LINK_LENGTH_MAX, LINK_DEFAULTS, decodeLink, encodeLink } from '../../src/share/link.ts';
+import type { LinkContent } from '../../src/share/link.ts';
 
 const mumbai = builtIn('mumbai')!;
 const fibres = mumbai.fibres.map((fibre) => fibre.id);
@@ -116,7 +116,7 @@ const intervention: fc.Arbitrary<Intervention> = fc
     }),
     fc
       .tuple(time, fc.constantFrom({}, { tells: 0 }, { tells: -5 }))
-      .map(([at, told]) => ({ kind: 'answer' as const, at, client: 'ravi', ...told })),
+      .map(([at, answer]) => ({ kind: 'answer' as const, at, client: 'ravi', ...answer })),
     fc.record({
       kind: fc.constant('move' as const),
       at: time,
@@ -125,9 +125,9 @@ const intervention: fc.Arbitrary<Intervention> = fc
     }),
   )
   .filter((each) => !('pairs' in each) || each.pairs.every(([from, to]) => from !== to));
-/** As a run keeps them. */
-const inOrder = (hands: readonly Intervention[]): Intervention[] =>
-  hands.toSorted((a, b) => a.at - b.at);
+/** Sorts interventions by time, as a run stores them. */
+const inOrder = (list: readonly Intervention[]): Intervention[] =>
+  list.toSorted((a, b) => a.at - b.at);
 const setting = fc.constantFrom(
   { path: 'services.main.read', value: 'ONE' },
   { path: 'fibres.harbour.loss', value: 0.125 },
@@ -147,18 +147,18 @@ const run: fc.Arbitrary<Run> = fc.record(
 );
 const moment = fc.integer({ min: 0, max: 86_400_000_000 });
 const text = fc.option(fc.string({ minLength: 1, maxLength: 80, unit: 'binary-ascii' }));
-/** Some of the first run's hands and others after them, or any run at all. */
+/** Generates either a branch of `first` (a prefix of its interventions plus new ones) or any run. */
 const otherOf = (first: Run): fc.Arbitrary<Run> => {
   const { engineRevision, interventions } = first;
   const fork = fc
     .tuple(fc.nat(interventions.length), fc.array(intervention, { maxLength: 3 }))
-    .map(([kept, hands]) => [...interventions.slice(0, kept), ...inOrder(hands)]);
+    .map(([prefixLength, list]) => [...interventions.slice(0, prefixLength), ...inOrder(list)]);
   return fc.oneof(
-    fork.map((hands) => ({ ...first, interventions: inOrder(hands) })),
+    fork.map((list) => ({ ...first, interventions: inOrder(list) })),
     run.map((any) => ({ ...any, engineRevision })),
   );
 };
-const link: fc.Arbitrary<Link> = run.chain((first) =>
+const link: fc.Arbitrary<LinkContent> = run.chain((first) =>
   fc.record({
     run: fc.constant(first),
     playhead: moment,
@@ -178,14 +178,14 @@ const link: fc.Arbitrary<Link> = run.chain((first) =>
   }),
 );
 
-function encoded(value: Link): string {
+function encoded(value: LinkContent): string {
   const fragment = encodeLink(value);
   if (!fragment.ok) throw new Error(`${fragment.problem.kind} at ${fragment.problem.field}`);
   return fragment.value;
 }
 
-/** A heavy but honest run: `count` acts, each stroke across three fibres with its positions. */
-function busy(count: number): Link {
+/** A large but realistic link: `count` interventions, alternating three-link cuts and payments. */
+function busy(count: number): LinkContent {
   const interventions: Intervention[] = Array.from({ length: count }, (_, i) =>
     i % 2 === 0
       ? {
@@ -202,7 +202,7 @@ function busy(count: number): Link {
         },
   );
   return {
-    ...UNSAID,
+    ...LINK_DEFAULTS,
     run: {
       scenario: 'mumbai',
       mode: 'tunable',
@@ -218,7 +218,7 @@ function busy(count: number): Link {
   };
 }
 
-test('base64url carries any bytes and only its own characters', () => {
+test('base64url round-trips any bytes using only URL-safe characters', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => {
       const text = toBase64Url(bytes);
@@ -229,8 +229,8 @@ test('base64url carries any bytes and only its own characters', () => {
   );
 });
 
-describe('a link', () => {
-  test('says again exactly what was put in', () => {
+describe('a share link', () => {
+  test('round-trips any content exactly', () => {
     fc.assert(
       fc.property(link, (value) => {
         expect(decodeLink(encoded(value))).toEqual({ ok: true, value });
@@ -243,14 +243,14 @@ describe('a link', () => {
     expect(encoded(busy(7))).toMatch(/^1\.[A-Za-z0-9_-]+$/);
   });
 
-  test('is read bare, after #, and inside an address', () => {
+  test('decodes bare, after #, and inside a URL', () => {
     const fragment = encoded(busy(2));
     for (const text of [fragment, `#${fragment}`, `https://example.org/a/?b=1#${fragment}\n`]) {
       expect(decodeLink(text)).toEqual({ ok: true, value: busy(2) });
     }
   });
 
-  test('of a built-in scenario takes 240 characters with 5 interventions, 2,000 with 20', () => {
+  test('to a built-in scenario fits 240 characters with 5 interventions and 2,000 with 20', () => {
     expect(encoded(busy(5)).length).toBeLessThanOrEqual(240);
     expect(encoded(busy(20)).length).toBeLessThanOrEqual(2000);
     const worst = fc.sample(fc.array(intervention, { minLength: 20, maxLength: 20 }), {
@@ -265,7 +265,7 @@ describe('a link', () => {
     }
   });
 
-  test('appended fields of a later version are passed over', () => {
+  test('ignores extra fields appended by a later version', () => {
     const tuple = [0, 1, 0, 7, 0, 0, ENGINE_REVISION, 0, ...Array<0>(10).fill(0), { later: true }];
     const fragment = `1.${toBase64Url(deflateSync(Buffer.from(JSON.stringify(tuple))))}`;
     expect(decodeLink(fragment)).toMatchObject({
@@ -274,7 +274,7 @@ describe('a link', () => {
     });
   });
 
-  test('others cost what differs: two systems and five futures stay under 240 characters', () => {
+  test('stores other runs as deltas: two compared runs and five branches fit 240 characters', () => {
     const { run: first, playhead } = busy(5);
     const compare: Run[] = [
       { ...first, mode: 'cp' },
@@ -289,7 +289,7 @@ describe('a link', () => {
     expect(encoded({ ...busy(5), compare, branches }).length).toBeLessThanOrEqual(240);
   });
 
-  test('what no link can say makes none', () => {
+  test('cannot be encoded with too many or invalid compared runs, or too long a title', () => {
     const { run: first } = busy(2);
     const compare = Array<Run>(COMPARED_MAX + 1).fill(first);
     expect(encodeLink({ ...busy(2), compare })).toMatchObject({ problem: { field: 'compare' } });
@@ -302,7 +302,7 @@ describe('a link', () => {
     });
   });
 
-  test('a run that does not resolve makes no link', () => {
+  test('cannot be encoded for an unknown scenario', () => {
     const lost: Run = { ...busy(0).run, scenario: 'pune' };
     expect(encodeLink({ ...busy(0), run: lost })).toMatchObject({
       ok: false,
@@ -311,25 +311,25 @@ describe('a link', () => {
   });
 });
 
-describe('released links decode for ever', () => {
+describe('links from earlier releases', () => {
   const folder = new URL('../links/', import.meta.url);
   const names = readdirSync(folder).filter((name) => name.endsWith('.link'));
 
-  test('there are some', () => expect(names.length).toBeGreaterThanOrEqual(2));
+  test('have at least two fixtures', () => expect(names.length).toBeGreaterThanOrEqual(2));
 
-  test.each(names)('%s', (name) => {
+  test.each(names)('%s still decodes to its recorded content', (name) => {
     const fragment = readFileSync(new URL(name, folder), 'utf8');
-    const says = JSON.parse(
+    const recorded = JSON.parse(
       readFileSync(new URL(name.replace('.link', '.json'), folder), 'utf8'),
-    ) as Link;
-    // What the version that made it could not say yet reads as unsaid.
-    expect(decodeLink(fragment)).toEqual({ ok: true, value: { ...UNSAID, ...says } });
+    ) as LinkContent;
+    // Fields that the link's version did not have yet get their defaults.
+    expect(decodeLink(fragment)).toEqual({ ok: true, value: { ...LINK_DEFAULTS, ...recorded } });
   });
 });
 
-describe('a damaged link is a problem, never an exception', () => {
+describe('decoding a corrupt link never throws', () => {
   const wrap = (json: string): string => `1.${toBase64Url(deflateSync(Buffer.from(json)))}`;
-  /** Other runs beside one whose only hand is a check. */
+  /** Builds a link with raw JSON for `part`, whose main run has a single read. */
   const other = (part: 'branches' | 'compare', json: string): string =>
     wrap(`[0,1,0,1,[5,1,0,0],0,1,0,0,${part === 'compare' ? `0,${json}` : json}]`);
   const COMPARED_SETTING = 'compare.0.services.main.red';
@@ -385,11 +385,11 @@ describe('a damaged link is a problem, never an exception', () => {
     [wrap('[0,1,0,1,0,0,1,0,0,0,0,0,0,0,0,[]]'), 'wrong-type', 'title'],
     [wrap(`[0,1,0,1,0,0,1,0,0,0,0,0,0,0,0,"${'x'.repeat(81)}"]`), 'too-large', 'title'],
     [wrap('[0,1,0,1,0,0,1,0,0,0,0,0,0,0,0,0,2]'), 'out-of-range', 'playing'],
-  ])('%s', (text, kind, field) => {
+  ])('reports the problem kind and field for %s', (text, kind, field) => {
     expect(decodeLink(text)).toMatchObject({ ok: false, problem: { kind, field } });
   });
 
-  test('a compression bomb is stopped by its size, not by its end', () => {
+  test('rejects a compression bomb by its inflated size', () => {
     const bomb = `1.${toBase64Url(deflateSync(new Uint8Array(11_000_000)))}`;
     expect(bomb.length).toBeLessThan(LINK_LENGTH_MAX);
     expect(decodeLink(bomb)).toMatchObject({ problem: { kind: 'too-large' } });
@@ -408,9 +408,9 @@ describe('a damaged link is a problem, never an exception', () => {
     );
     let problems = 0;
     fc.assert(
-      fc.property(link, damage, (value, wounds) => {
+      fc.property(link, damage, (value, corruptions) => {
         let text = encoded(value);
-        for (const { how, where, letter } of wounds) {
+        for (const { how, where, letter } of corruptions) {
           const at = Math.floor(where * text.length);
           if (how === 'change') text = text.slice(0, at) + letter + text.slice(at + 1);
           if (how === 'drop') text = text.slice(0, at) + text.slice(at + 1);
@@ -432,7 +432,7 @@ describe('a damaged link is a problem, never an exception', () => {
     expect(problems).toBeGreaterThan(DAMAGED / 2);
   }, 240_000);
 
-  test('any tuple at all: a problem or a valid run', () => {
+  test('an arbitrary JSON tuple gives a problem or a valid run', () => {
     const tuple = fc.array(fc.oneof(fc.jsonValue(), fc.integer({ min: 0, max: 9 })), {
       maxLength: 16,
     });

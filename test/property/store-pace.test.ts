@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Intervention } from '../../src/engine/index.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
-import { STANDING, handFactor, lastChange, nextPace } from '../../src/store/run/pace.ts';
+import { STANDING, slowMotionFactor, lastChange, nextPace } from '../../src/store/run/pace.ts';
 import type { Pace, PaceInput } from '../../src/store/run/pace.ts';
 import type { Outlook } from '../../src/worker/run/messages.ts';
 
@@ -14,7 +14,7 @@ const QUIET: Outlook = {
   nextHand: null,
 };
 
-/** Plays `screenMs` in frames of 16 ms, `outlook` given per model time; returns model time shown. */
+/** Plays `screenMs` in 16 ms frames. `at` gives the inputs for each playhead position. */
 function play(
   pace: Pace,
   screenMs: number,
@@ -36,11 +36,11 @@ function play(
   return { pace, playhead };
 }
 
-test('in Mumbai a median hop in half a second is 1/25', () => {
-  expect(handFactor(mumbai)).toBe(1 / 25);
+test('Mumbai’s slow-motion factor is 1/25, so a median hop takes half a second', () => {
+  expect(slowMotionFactor(mumbai)).toBe(1 / 25);
 });
 
-test('while a touched operation is on its way one screen second is 40 ms, from the first frame', () => {
+test('while a user’s operation is in flight, playback runs at 1/25 from the first frame', () => {
   const { playhead, pace } = play(STANDING, 1000, () => ({
     outlook: { ...QUIET, handOpen: true, handMoves: true },
   }));
@@ -49,13 +49,13 @@ test('while a touched operation is on its way one screen second is 40 ms, from t
   expect(pace.speed.because).toBe('hand');
 });
 
-test('among a crowd, what one service waits for another passes in real time', () => {
+test('with a crowd, a long wait between services plays in real time', () => {
   const waiting = { outlook: { ...QUIET, handOpen: true }, busy: true };
   expect(play(STANDING, 1000, () => waiting).pace.factor).toBe(1 / 25);
   expect(play(STANDING, 1000, () => ({ ...waiting, patient: true })).pace.factor).toBe(1);
 });
 
-test('the first model second after a change takes about four on screen', () => {
+test('the first simulated second after a network change plays at quarter speed', () => {
   const { playhead, pace } = play(STANDING, 3900, () => ({ changedAt: 0 }));
   expect(pace.speed).toMatchObject({ factor: 1 / 4, because: 'aftermath' });
   expect(playhead).toBeLessThan(1_000_000);
@@ -63,13 +63,13 @@ test('the first model second after a change takes about four on screen', () => {
   expect(later.pace.speed).toMatchObject({ factor: 1, because: 'calm' });
 });
 
-test('speeding up takes 300 ms, not one frame', () => {
+test('speeding up ramps over 300 ms', () => {
   const slow: Pace = { ...STANDING, factor: 1 / 25 };
   expect(play(slow, 16, () => ({})).pace.factor).toBeLessThan(0.1);
   expect(play(slow, 320, () => ({})).pace.factor).toBe(1);
 });
 
-test('no wait for a moment in sight is longer than 2.5 s on screen', () => {
+test('the next known event is reached within 2.5 s of screen time', () => {
   fc.assert(
     fc.property(
       fc.integer({ min: 1000, max: 5_000_000 }),
@@ -86,7 +86,7 @@ test('no wait for a moment in sight is longer than 2.5 s on screen', () => {
   );
 });
 
-test('it brakes before a hop of a touched operation and has slowed down when it starts', () => {
+test('playback slows down before the next hop of a user’s operation', () => {
   const moment = 1_200_000;
   const { pace, playhead } = play(STANDING, 1600, (now) => ({
     outlook: { ...QUIET, nextMoment: moment, nextHand: now < moment ? moment : null },
@@ -95,7 +95,7 @@ test('it brakes before a hop of a touched operation and has slowed down when it 
   expect(pace.factor).toBeLessThan(1 / 4);
 });
 
-test('a chosen speed stays chosen', () => {
+test('a manually chosen speed is never adjusted', () => {
   const chosen: Pace = {
     speed: { auto: false, factor: 10, because: 'chosen' },
     factor: 10,
@@ -108,7 +108,7 @@ test('a chosen speed stays chosen', () => {
   expect(pace).toEqual(chosen);
 });
 
-test('cuts and repairs are changes, payments are not, the future is not', () => {
+test('lastChange finds the latest past cut or heal and ignores client operations', () => {
   const acts: Intervention[] = [
     { kind: 'cut', at: 10, fibres: ['harbour'] },
     { kind: 'invoke', at: 20, client: 'asha', act: { kind: 'check', key: 'wallet' } },
@@ -120,13 +120,13 @@ test('cuts and repairs are changes, payments are not, the future is not', () => 
   expect(lastChange(acts, 5)).toBeNull();
 });
 
-test('with customers about, the time between two moments is no wait to be shortened', () => {
+test('idle gaps are fast-forwarded only when no crowd is active', () => {
   const far = { ...QUIET, nextMoment: 20_000_000 };
   expect(play(STANDING, 1000, () => ({ outlook: far })).pace.factor).toBeGreaterThan(4);
   expect(play(STANDING, 1000, () => ({ outlook: far, busy: true })).pace.factor).toBe(1);
 });
 
-test('a phone that waits for many seconds is not watched in slow motion, though nothing is in sight', () => {
+test('a long client wait with no upcoming event plays at double speed, not in slow motion', () => {
   const outlook = { ...QUIET, handOpen: true };
   expect(play(STANDING, 1000, () => ({ outlook, patient: true })).pace.factor).toBe(2);
 });

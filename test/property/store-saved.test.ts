@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { NOTHING_SAVED, readSaved, writeSaved } from '../../src/store/files/saved.ts';
-import type { Saved } from '../../src/store/files/saved.ts';
+import { NOTHING_SAVED, readSaved, writeSaved } from '../../src/store/persistence/saved.ts';
+import type { Saved } from '../../src/store/persistence/saved.ts';
 import type { Storage } from '../../src/store/state/storage.ts';
 
 function memory(text: string | null): Storage & { text: string | null } {
@@ -15,7 +15,7 @@ function memory(text: string | null): Storage & { text: string | null } {
   return storage;
 }
 
-test('what is saved is read back', () => {
+test('saved preferences round-trip through storage', () => {
   const saved: fc.Arbitrary<Saved> = fc.record({
     language: fc.constantFrom('en', 'hi-Latn', 'hi'),
     theme: fc.constantFrom('system', 'light', 'dark'),
@@ -37,7 +37,7 @@ test('what is saved is read back', () => {
   );
 });
 
-test('garbage, or no storage at all, reads as nothing saved', () => {
+test('corrupt or unavailable storage gives the default preferences', () => {
   const throwing: Storage = {
     getItem: () => {
       throw new Error('forbidden');
@@ -60,7 +60,7 @@ test('garbage, or no storage at all, reads as nothing saved', () => {
   );
 });
 
-test('one odd field does not cost the others', () => {
+test('an invalid saved field falls back to its default without affecting the others', () => {
   const odd = { theme: 7, sound: 'yes', speed: 1e9 };
   const text = JSON.stringify({ language: 'hi', ...odd, openingSeen: true });
   expect(readSaved(memory(text))).toEqual({ ...NOTHING_SAVED, language: 'hi', openingSeen: true });

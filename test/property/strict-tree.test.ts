@@ -1,9 +1,9 @@
-/** The quick tree of strict JSON is the library's: the same values at the same offsets. */
+/** The fast parser for strict JSON yields the same values and offsets as the library parser. */
 import * as fc from 'fast-check';
 import { parseTree } from 'jsonc-parser';
 import type { Node } from 'jsonc-parser';
 import { expect, test } from 'vitest';
-import { strictTree } from '../../src/files/strict-tree.ts';
+import { strictTree } from '../../src/scenario-io/strict-tree.ts';
 
 const essence = ({ type, offset, value, children }: Node): unknown => [
   type,
@@ -12,7 +12,7 @@ const essence = ({ type, offset, value, children }: Node): unknown => [
   children?.map(essence),
 ];
 
-test('any JSON, however it is indented', () => {
+test('the fast JSON parser matches the library for any value and indentation', () => {
   fc.assert(
     fc.property(
       fc.jsonValue({ stringUnit: 'binary' }),
@@ -25,6 +25,6 @@ test('any JSON, however it is indented', () => {
   );
 });
 
-test('what is not strict is left to the library', () => {
+test('the fast JSON parser returns null for non-strict input', () => {
   expect(['[1,]', '{} // note', '{"a"', ''].map(strictTree)).toEqual([null, null, null, null]);
 });

@@ -1,27 +1,27 @@
-/** The network fills its stage, and its marks keep clear of each other and of what floats over the map. */
+/** The network fills the map's viewport, and its marks overlap neither each other nor the overlays. */
 import { describe, expect, test } from 'vitest';
-import { BANKS } from '../../src/atlas/india.ts';
+import { BANK_DRAWING } from '../../src/atlas/india.ts';
 import { builtIn } from '../../src/engine/index.ts';
 import { MUMBAI } from '../../src/atlas/mumbai.ts';
 import { INDIA_CUTS, india } from '../../src/engine/scenario/library/india.ts';
 import { countryAtlasOf } from '../../src/ui/map/country-atlas.ts';
-import { crowdSpots } from '../../src/view/crowd.ts';
-import { contains, distance, holds, overlaps, squareAround } from '../../src/view/geometry.ts';
-import type { Rect } from '../../src/view/geometry.ts';
-import { layOut } from '../../src/view/layout.ts';
-import type { Room } from '../../src/view/layout.ts';
-import type { DotModel } from '../../src/view/map-model.ts';
-import { namedAt } from '../../src/view/message-names.ts';
-import type { NamesShown } from '../../src/view/message-names.ts';
-import { marksOf, sparingRacks } from '../../src/view/stroke.ts';
-import { en } from '../../src/words/en.ts';
-import { placeName, shortPlaceName } from '../../src/words/names.ts';
+import { crowdSpots } from '../../src/render/crowd.ts';
+import { contains, distance, holds, overlaps, squareAround } from '../../src/render/geometry.ts';
+import type { Rect } from '../../src/render/geometry.ts';
+import { layOut } from '../../src/render/layout.ts';
+import type { PresenterScale } from '../../src/render/layout.ts';
+import type { DotModel } from '../../src/render/map-model.ts';
+import { namedAt } from '../../src/render/message-names.ts';
+import type { NamesShown } from '../../src/render/message-names.ts';
+import { strokeCuts, sparingRacks } from '../../src/render/stroke.ts';
+import { en } from '../../src/i18n/en.ts';
+import { placeName, shortPlaceName } from '../../src/i18n/names.ts';
 
 const MAPS = [
   { map: 'Mumbai', atlas: MUMBAI, hosts: Object.keys(MUMBAI.hosts), lamps: 1 },
   { map: 'India', atlas: countryAtlasOf(india), hosts: ['mumbai', 'delhi', 'bengaluru'], lamps: 3 },
 ];
-const SIZES: [number, number, Room][] = [
+const SIZES: [number, number, PresenterScale][] = [
   [704, 615, false],
   [640, 600, true],
   [360, 256, false],
@@ -31,7 +31,7 @@ const SIZES: [number, number, Room][] = [
   [426, 300, false],
 ];
 
-/** The legend's button, the note on the signs, and the switch between the maps. */
+/** Overlay rectangles: the legend button, the caption about value labels, and the map switch. */
 function overlaysOn(width: number, height: number): Rect[] {
   const [right, bottom] = [(w: number) => width - w, (h: number) => height - h];
   return width > 560
@@ -47,14 +47,14 @@ function overlaysOn(width: number, height: number): Rect[] {
       ];
 }
 
-const STAGES = MAPS.flatMap((map) =>
+const VIEWPORTS = MAPS.flatMap((map) =>
   SIZES.flatMap(([width, height, room]) =>
     ['₹600', '₹48,521'].map((value) => ({ ...map, width, height, room, value })),
   ),
 );
 
-describe.each(STAGES)('$map at $width x $height, showing $value', (stage) => {
-  const { atlas, hosts, lamps, width, height, room, value } = stage;
+describe.each(VIEWPORTS)('$map at $width x $height, showing $value', (viewport) => {
+  const { atlas, hosts, lamps, width, height, room, value } = viewport;
   const overlays = overlaysOn(width, height);
   const texts = hosts.map((host) => ({
     host,
@@ -70,12 +70,12 @@ describe.each(STAGES)('$map at $width x $height, showing $value', (stage) => {
   const pins = layout.people.map(({ pin }) => squareAround(pin, 0.82 * layout.unit));
   const signs = layout.signs.map(({ rect }) => rect);
 
-  test('the network spans more than half of its shorter side', () => {
+  test('the network spans more than half of the viewport’s shorter side', () => {
     const ys = Object.values(layout.nodes).map(({ y }) => y);
     expect(Math.max(...ys) - Math.min(...ys)).toBeGreaterThan(0.55 * Math.min(width, height));
   });
 
-  test('no sign or leader tag hides anything, and no overlay hides a node or a person', () => {
+  test('value labels and leader tags overlap nothing, and overlays cover no node or client', () => {
     for (const { host, rect, flag } of layout.signs) {
       for (const part of [rect, flag]) {
         const hidden = [...signs, ...nodes, ...pins, ...overlays].filter(
@@ -90,12 +90,12 @@ describe.each(STAGES)('$map at $width x $height, showing $value', (stage) => {
     expect(covered).toEqual([]);
   });
 
-  test('whichever replica leads has room for its name', () => {
+  test('every replica has room for a leader tag with text', () => {
     const bare = layout.signs.filter(({ flag }) => flag.width <= flag.height);
     expect(bare.map(({ host }) => host)).toEqual([]);
   });
 
-  test('each of 200 clients has a mark of its own, nearest to its place and under no sign', () => {
+  test('each of 200 clients gets a marker nearest to its own site and not under a label', () => {
     const counts = new Map(hosts.map((host) => [host, Math.ceil(200 / hosts.length)]));
     const { spots } = crowdSpots(layout, counts, overlays);
     for (const [host, count] of counts) {
@@ -112,9 +112,9 @@ describe.each(STAGES)('$map at $width x $height, showing $value', (stage) => {
     }
   });
 
-  if (stage.map === 'India') {
+  if (viewport.map === 'India') {
     test.each([1.5, 3.2])(
-      'a loop %f units around Delhi cuts Delhi off, with its racks',
+      'a loop of radius %f units around Delhi isolates the city without cutting its rack links',
       (units) => {
         const { x, y } = layout.nodes['delhi']!;
         const loop = Array.from({ length: 33 }, (_, i) => ({
@@ -122,22 +122,22 @@ describe.each(STAGES)('$map at $width x $height, showing $value', (stage) => {
           y: y + units * layout.unit * Math.sin((i * Math.PI) / 16),
         }));
         for (const pointer of ['mouse', 'finger'] as const) {
-          const marks = marksOf(loop, layout.cables, Object.values(layout.nodes), pointer);
+          const marks = strokeCuts(loop, layout.cables, Object.values(layout.nodes), pointer);
           const cut = sparingRacks(marks, layout.cables, layout.racks).map(({ fibre }) => fibre);
           expect(cut.toSorted()).toEqual(INDIA_CUTS[0]!.fibres.toSorted());
         }
       },
     );
 
-    test('a rack can still be cut off by itself', () => {
+    test('a rack link can still be cut by itself', () => {
       const marks = [{ fibre: 'delhi-1-link', where: 500 }];
       expect(sparingRacks(marks, layout.cables, layout.racks)).toEqual(marks);
     });
   }
 });
 
-test('six signs on a very low map are drawn smaller rather than on each other', () => {
-  const hosts = Object.keys(BANKS.signs);
+test('six value labels on a very short map shrink instead of overlapping', () => {
+  const hosts = Object.keys(BANK_DRAWING.signs);
   const texts = hosts.map((host) => ({
     host,
     name: host,
@@ -162,7 +162,7 @@ test('six signs on a very low map are drawn smaller rather than on each other', 
   }
 });
 
-describe('names of messages', () => {
+describe('message labels on the map', () => {
   const dot = (id: number, name: string, weight: DotModel['weight']): DotModel => ({
     id,
     name,
@@ -175,19 +175,19 @@ describe('names of messages', () => {
   });
   const ids = (dots: readonly DotModel[]) => dots.map(({ id }) => id);
 
-  test('a fan-out is named once, and no more are named than there is room for', () => {
+  test('a fan-out is labelled once, and the number of labels is capped', () => {
     const dots = ['write', 'write', 'ack', 'hint'].map((name, id) => dot(id, name, 'background'));
     expect(ids(namedAt(new Map(), dots, 0, 2))).toEqual([0, 2]);
   });
 
-  test('background messages make way for those that the user caused', () => {
+  test('user-caused messages take labels from background messages', () => {
     const shown: NamesShown = new Map();
     const beat = dot(1, 'heartbeat', 'background');
     expect(ids(namedAt(shown, [beat], 0, 3))).toEqual([1]);
     expect(ids(namedAt(shown, [beat, dot(2, 'write', 'related')], 16, 3))).toEqual([2]);
   });
 
-  test('a name outlasts a quick message until it could be read', () => {
+  test('a label outlasts a short-lived message long enough to be read', () => {
     const shown: NamesShown = new Map();
     namedAt(shown, [dot(1, 'read', 'related')], 0, 3);
     expect(ids(namedAt(shown, [], 300, 3))).toEqual([1]);

@@ -1,4 +1,4 @@
-/** The map of India at every size of stage: signs, racks, cables, strokes, chips. */
+/** The India map at every viewport size: value labels, racks, cables, cut strokes and shading. */
 import { describe, expect, test } from 'vitest';
 import { COUNTRY, STATES } from '../../src/atlas/india.ts';
 import {
@@ -8,14 +8,14 @@ import {
   india,
 } from '../../src/engine/scenario/library/india.ts';
 import { countryAtlasOf } from '../../src/ui/map/country-atlas.ts';
-import { isAcrossIndia } from '../../src/ui/told/drawn-stage.ts';
+import { isAcrossIndia } from '../../src/ui/text/map-choice.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
-import { components, withJunctions } from '../../src/view/groups.ts';
-import { nearestPlace, pointAt } from '../../src/view/cable-curve.ts';
-import { distance, insidePolygon, overlaps } from '../../src/view/geometry.ts';
-import { layOut } from '../../src/view/layout.ts';
-import { straightStroke } from '../../src/view/straight-stroke.ts';
-import { washesOf } from '../../src/view/wash.ts';
+import { connectedComponents, withJunctions } from '../../src/render/groups.ts';
+import { nearestPlace, pointOnCable } from '../../src/render/cable-curve.ts';
+import { distance, insidePolygon, overlaps } from '../../src/render/geometry.ts';
+import { layOut } from '../../src/render/layout.ts';
+import { straightStroke } from '../../src/render/straight-stroke.ts';
+import { washesOf } from '../../src/render/wash.ts';
 import { groupsOf } from '../../src/worker/run/groups.ts';
 
 const atlas = countryAtlasOf(india);
@@ -34,11 +34,11 @@ const SIZES: [number, number][] = [
   [360, 248],
   [390, 300],
 ];
-const STAGES = Object.entries(NAMES).flatMap(([language, names]) =>
+const VIEWPORTS = Object.entries(NAMES).flatMap(([language, names]) =>
   SIZES.map(([width, height]) => ({ language, names, width, height })),
 );
 
-describe.each(STAGES)('$language at $width x $height', ({ names, width, height }) => {
+describe.each(VIEWPORTS)('$language at $width x $height', ({ names, width, height }) => {
   const layout = layOut(
     atlas,
     { width, height },
@@ -51,7 +51,7 @@ describe.each(STAGES)('$language at $width x $height', ({ names, width, height }
     })),
   );
 
-  test('each city has one sign on the stage, clear of the others and of every place', () => {
+  test('each city has one value label in the viewport that covers no other label or node', () => {
     expect(layout.signs.map(({ host }) => host)).toEqual(CITIES);
     for (const { rect, host } of layout.signs) {
       expect(rect.x).toBeGreaterThanOrEqual(0);
@@ -72,7 +72,7 @@ describe.each(STAGES)('$language at $width x $height', ({ names, width, height }
     }
   });
 
-  test('all racks and people are on the stage, and no two of them on one place', () => {
+  test('all racks and clients are in the viewport, and no client overlaps a node', () => {
     for (const host of INDIA_HOSTS) {
       const at = layout.nodes[host]!;
       expect(at.x > 0 && at.x < width && at.y > 0 && at.y < height).toBe(true);
@@ -88,16 +88,16 @@ describe.each(STAGES)('$language at $width x $height', ({ names, width, height }
     }
   });
 
-  test('a straight stroke cuts Delhi off, on all but the lowest maps the one line, too', () => {
+  test('a straight stroke can isolate Delhi and, on maps 300 px or taller, cut only Mumbai-Delhi', () => {
     const across = (fibres: readonly string[]) =>
       straightStroke(layout.cables, Object.values(layout.nodes), fibres, 20);
     expect(across(INDIA_CUTS[0]!.fibres)).not.toBeNull();
     if (height >= 300) expect(across(['mumbai-delhi'])).not.toBeNull();
   });
 
-  test('the middle of every cable is its own to tap', () => {
+  test('the midpoint of every cable is far enough from other cables to tap', () => {
     for (const cable of layout.cables) {
-      const middle = pointAt(cable, 500);
+      const middle = pointOnCable(cable, 500);
       for (const other of layout.cables) {
         if (other === cable) continue;
         const apart = nearestPlace(other, middle).distance > 6;
@@ -106,7 +106,7 @@ describe.each(STAGES)('$language at $width x $height', ({ names, width, height }
     }
   });
 
-  test('with Delhi off the land is Delhi’s in the north and the others’ in the south', () => {
+  test('with Delhi isolated, the north is shaded as its partition and the south as the other', () => {
     const cut = INDIA_CUTS[0]!.fibres;
     const joined = withJunctions(
       groupsOf(india, cut, 'cp'),
@@ -128,20 +128,20 @@ describe.each(STAGES)('$language at $width x $height', ({ names, width, height }
   });
 });
 
-test('cables join what the scenario joins', () => {
-  const parts = components(Object.keys(atlas.hosts), atlas.cables, new Set());
+test('the India map has one cable per scenario link and is connected', () => {
+  const parts = connectedComponents(Object.keys(atlas.hosts), atlas.cables, new Set());
   expect(parts).toHaveLength(1);
   expect(atlas.cables.map(({ fibre }) => fibre)).toEqual(INDIA_FIBRES.map(({ id }) => id));
 });
 
-test('the country is whole: its outline, its islands, its states, and its cities within it', () => {
+test('India’s outline contains the expected cities, and the map has islands and states', () => {
   const [mainland, ...islands] = COUNTRY;
   const inside = (lon: number, lat: number): boolean =>
     insidePolygon(
       { x: lon, y: lat },
       mainland!.points.map(([x, y]) => ({ x, y })),
     );
-  // Also where other maps end it: Srinagar, Gilgit, Leh, Aksai Chin, Itanagar, Tawang.
+  // Includes places that other maps omit: Srinagar, Gilgit, Leh, Aksai Chin, Itanagar, Tawang.
   for (const [lon, lat] of [
     [74.8, 34.1],
     [74.3, 35.9],
@@ -167,7 +167,7 @@ test('the country is whole: its outline, its islands, its states, and its cities
   expect(STATES.length).toBeGreaterThan(60);
 });
 
-test('Mumbai is drawn as a city, India as a country', () => {
+test('the country map is chosen only for scenarios that span India', () => {
   expect(isAcrossIndia(mumbai)).toBe(false);
   expect(isAcrossIndia(india)).toBe(true);
   const abroad = { ...india, sites: india.sites.map((site) => ({ ...site, lon: site.lon - 60 })) };

@@ -1,65 +1,70 @@
-/** The geometry of the space-time diagram. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { distanceTo, rowsOf, silencesOf, slantOf, timeScale } from '../../src/view/space-time.ts';
-import type { Stretch, Way } from '../../src/view/space-time.ts';
+import {
+  distanceTo,
+  layoutDiagramRows,
+  silencesOf,
+  slantOf,
+  timeScale,
+} from '../../src/render/space-time.ts';
+import type { AxisStretch, MessagePath } from '../../src/render/space-time.ts';
 
 const EDGES = { left: 100, right: 500, label: 60 };
 const SPAN = 400_000;
-/** A minute of silence between two things. */
-const STRETCHES: Stretch[] = [
+/** Two active stretches with an idle minute between them. */
+const STRETCHES: AxisStretch[] = [
   { from: 1_000_000, to: 1_100_000, width: 100_000 },
   { from: 1_100_000, to: 61_100_000, width: 50_000 },
   { from: 61_100_000, to: 61_300_000, width: 200_000 },
 ];
 
-describe('time', () => {
+describe('the space-time diagram’s time axis', () => {
   const scale = timeScale(STRETCHES, SPAN, EDGES);
 
-  test('has one scale wherever something happens, and the latest moment at the right', () => {
+  test('uses one scale for all active stretches and ends at the latest time', () => {
     expect(scale.x(61_300_000)).toBe(500);
     expect(scale.x(61_100_000)).toBe(300);
     expect(scale.x(1_100_000) - scale.x(1_000_000)).toBe(100);
     expect(scale.folds).toEqual([{ x1: 250, x2: 300, lasts: 60_000_000 }]);
   });
 
-  test('runs to the right without a jump, and can be read back', () => {
+  test('is monotonic and invertible to within a pixel', () => {
     fc.assert(
       fc.property(fc.integer({ min: 900_000, max: 61_400_000 }), fc.nat(1_000_000), (at, later) => {
         expect(scale.x(at + later)).toBeGreaterThanOrEqual(scale.x(at));
         if (at < 1_000_000 || at > 61_300_000) return;
-        // A pixel of the silence is a second and more.
+        // In the collapsed idle stretch, one pixel covers 1.2 s.
         const pixel = at > 1_100_000 && at < 61_100_000 ? 1_200_000 : 1000;
         expect(Math.abs(scale.time(scale.x(at)) - at)).toBeLessThanOrEqual(pixel);
       }),
     );
   });
 
-  test('says when a stretch began whose only round moment is too near the edge', () => {
+  test('labels the start of a stretch whose only round time is too near the edge', () => {
     const late = [{ from: 15_897_000, to: 16_020_000, width: 123_000 }];
     const { ticks } = timeScale(late, SPAN, { left: 100, right: 325, label: 70 });
     expect(ticks.map(({ time }) => time)).toEqual([15_897_000]);
   });
 
-  test('tells long silences within the picture, none on another; short ones are seen only', () => {
+  test('labels only idle gaps of 1 s or more, within bounds and without overlap', () => {
     const fold = fc.record({ at: fc.integer({ min: 60, max: 540 }), lasts: fc.nat(9_000_000) });
     fc.assert(
       fc.property(fc.array(fold), fc.integer({ min: 10, max: 150 }), (found, wide) => {
         const folds = found
           .toSorted((a, b) => a.at - b.at)
           .map(({ at, lasts }) => ({ x1: at - 15, x2: at + 15, lasts }));
-        const told = silencesOf({ folds, left: 100, right: 500 }, () => wide, 5);
-        expect(told.length > 0).toBe(folds.some(({ lasts }) => lasts >= 1_000_000));
-        told.forEach(({ x, lasts }, i) => {
+        const labels = silencesOf({ folds, left: 100, right: 500 }, () => wide, 5);
+        expect(labels.length > 0).toBe(folds.some(({ lasts }) => lasts >= 1_000_000));
+        labels.forEach(({ x, lasts }, i) => {
           expect(lasts).toBeGreaterThanOrEqual(1_000_000);
-          expect(x).toBeGreaterThanOrEqual(i === 0 ? 100 : told[i - 1]!.x + wide + 5);
+          expect(x).toBeGreaterThanOrEqual(i === 0 ? 100 : labels[i - 1]!.x + wide + 5);
           expect(x + wide).toBeLessThanOrEqual(500);
         });
       }),
     );
   });
 
-  test('is marked with room for the words, and never in a silence', () => {
+  test('spaces ticks to fit their labels and puts none in an idle gap', () => {
     expect(scale.ticks.length).toBeGreaterThan(1);
     scale.ticks.forEach(({ x, time }, i) => {
       expect(time > 1_100_000 && time < 61_100_000).toBe(false);
@@ -68,34 +73,34 @@ describe('time', () => {
   });
 });
 
-describe('a message', () => {
+describe('a message line in the space-time diagram', () => {
   const scale = timeScale([{ from: 0, to: SPAN, width: SPAN }], SPAN, EDGES);
-  const way: Way = {
+  const path: MessagePath = {
     sentAt: 100_000,
     dueAt: 200_000,
     endedAt: 200_000,
     fate: 'delivered',
     refused: false,
   };
-  const slant = (change: Partial<Way>, until = SPAN, cutY: number | null = null) =>
-    slantOf({ ...way, ...change }, scale, [50, 150, cutY], until);
+  const slant = (change: Partial<MessagePath>, until = SPAN, cutY: number | null = null) =>
+    slantOf({ ...path, ...change }, scale, [50, 150, cutY], until);
 
-  test('goes from line to line', () => {
+  test('runs from the sender’s row to the receiver’s', () => {
     expect(slant({})).toEqual({ x1: 200, y1: 50, x2: 300, y2: 150, end: 'arrives' });
   });
 
-  test('that is on its way has come as far as the time', () => {
+  test('is drawn up to the current time while in flight', () => {
     const flying = { fate: 'flying', endedAt: Infinity } as const;
     expect(slant(flying, 150_000)).toMatchObject({ x2: 250, y2: 100, end: 'flies' });
   });
 
-  test('that waits has come to its line; one that was taken in late came no later', () => {
+  test('reaches the receiver at its arrival time, even if it is waiting or handled later', () => {
     const waiting = { fate: 'waiting', endedAt: Infinity } as const;
     expect(slant(waiting, 390_000)).toMatchObject({ x2: 300, y2: 150, end: 'waits' });
     expect(slant({ endedAt: 300_000 })).toMatchObject({ x2: 300, y2: 150, end: 'arrives' });
   });
 
-  test('ends in the cut it died at, before the line that refused it, or on the way', () => {
+  test('ends at the cut, short of a refusing receiver, or midway when dropped', () => {
     const died = { fate: 'died', endedAt: 110_000 } as const;
     expect(slant(died, SPAN, 90)).toMatchObject({ y2: 90, end: 'dies' });
     expect(slant(died)).toMatchObject({ y2: 70, end: 'dies' });
@@ -104,7 +109,7 @@ describe('a message', () => {
     expect(refused.y2).toBeLessThan(150);
   });
 
-  test('is as far from a point as its nearest part', () => {
+  test('has a hit-test distance measured to its nearest point', () => {
     const line = slant({});
     expect(distanceTo(line, 250, 100)).toBeCloseTo(0);
     expect(distanceTo(line, 200, 20)).toBeCloseTo(30);
@@ -112,9 +117,9 @@ describe('a message', () => {
   });
 });
 
-test('lines stand in order, further apart where there is room', () => {
+test('diagram rows are in order and spread out when there is more height', () => {
   const kinds = ['person', 'copy', 'copy', 'copy', 'person'] as const;
-  const [low, high] = [rowsOf(kinds, 15, 0, 0), rowsOf(kinds, 15, 600, 1)];
+  const [low, high] = [layoutDiagramRows(kinds, 15, 0, 0), layoutDiagramRows(kinds, 15, 600, 1)];
   for (const { rows, axis, height } of [low, high]) {
     const heights = rows.map(({ y }) => y);
     expect(heights.toSorted((a, b) => a - b)).toEqual(heights);

@@ -1,15 +1,15 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { MUMBAI } from '../../src/atlas/mumbai.ts';
-import { nearestPlace, pointAt, portion } from '../../src/view/cable-curve.ts';
-import type { CableCurve } from '../../src/view/cable-curve.ts';
-import { distance, insidePolygon, segmentCrossing } from '../../src/view/geometry.ts';
-import type { Point } from '../../src/view/geometry.ts';
-import { components, defaultGroups } from '../../src/view/groups.ts';
-import { layOut } from '../../src/view/layout.ts';
-import type { MapLayout } from '../../src/view/layout.ts';
-import { straightStroke } from '../../src/view/straight-stroke.ts';
-import { marksOf } from '../../src/view/stroke.ts';
+import { nearestPlace, pointOnCable, portion } from '../../src/render/cable-curve.ts';
+import type { CableCurve } from '../../src/render/cable-curve.ts';
+import { distance, insidePolygon, segmentCrossing } from '../../src/render/geometry.ts';
+import type { Point } from '../../src/render/geometry.ts';
+import { connectedComponents, defaultGroups } from '../../src/render/groups.ts';
+import { layOut } from '../../src/render/layout.ts';
+import type { MapLayout } from '../../src/render/layout.ts';
+import { straightStroke } from '../../src/render/straight-stroke.ts';
+import { strokeCuts } from '../../src/render/stroke.ts';
 
 const TEXTS = Object.keys(MUMBAI.hosts).map((host) => ({
   host,
@@ -19,7 +19,7 @@ const TEXTS = Object.keys(MUMBAI.hosts).map((host) => ({
 }));
 const HOSTS = TEXTS.map(({ host }) => host);
 
-/** Stages of 1280x720, 1440x900, 1920x1080 and of two phones, roomy and at rest. */
+/** Map sizes for 1280x720, 1440x900 and 1920x1080 screens, and two phones in two layouts each. */
 const SIZES: [width: number, height: number][] = [
   [704, 660],
   [792, 840],
@@ -29,12 +29,12 @@ const SIZES: [width: number, height: number][] = [
   [360, 390],
   [360, 248],
 ];
-const stage = ([width, height]: [number, number]): MapLayout =>
+const layoutFor = ([width, height]: [number, number]): MapLayout =>
   layOut(MUMBAI, { width, height }, TEXTS);
 const nodesOf = (layout: MapLayout): Point[] => Object.values(layout.nodes);
-const anyStage = fc.constantFrom(...SIZES.map(stage));
+const anyLayout = fc.constantFrom(...SIZES.map(layoutFor));
 const anyCable = fc
-  .tuple(anyStage, fc.nat(MUMBAI.cables.length - 1))
+  .tuple(anyLayout, fc.nat(MUMBAI.cables.length - 1))
   .map(([layout, index]): [MapLayout, CableCurve] => {
     const cable = layout.cables[index];
     if (!cable) throw new Error('no such cable');
@@ -50,8 +50,8 @@ const NAMED = {
   'navi mumbai': { fibres: ['harbour', 'sion-panvel-bridge', 'airoli'], apart: ['vashi'] },
 };
 
-describe.each(SIZES)('on a stage of %i x %i', (width, height) => {
-  const layout = stage([width, height]);
+describe.each(SIZES)('on a map of %i x %i', (width, height) => {
+  const layout = layoutFor([width, height]);
 
   test.each(Object.entries(NAMED))(
     'one straight stroke cuts exactly the %s',
@@ -59,7 +59,7 @@ describe.each(SIZES)('on a stage of %i x %i', (width, height) => {
       const stroke = straightStroke(layout.cables, nodesOf(layout), fibres, 40);
 
       expect(stroke?.marks.map(({ fibre }) => fibre).toSorted()).toEqual(fibres.toSorted());
-      // Drawn in many small steps, as a hand does, it says the same.
+      // The same stroke drawn in many small steps must cut the same cables.
       if (!stroke) return;
       const { from, to } = stroke;
       const line = Array.from({ length: 61 }, (__, i) => ({
@@ -67,37 +67,39 @@ describe.each(SIZES)('on a stage of %i x %i', (width, height) => {
         y: from.y + ((to.y - from.y) * i) / 60,
       }));
       for (const pointer of ['mouse', 'finger'] as const) {
-        const marks = marksOf(line, layout.cables, nodesOf(layout), pointer);
+        const marks = strokeCuts(line, layout.cables, nodesOf(layout), pointer);
         expect(marks.map(({ fibre }) => fibre).toSorted()).toEqual(fibres.toSorted());
         expect(
           marks.every(({ where }) => Number.isInteger(where) && where > 0 && where < 1000),
         ).toBe(true);
       }
-      const parts = components(HOSTS, layout.cables, new Set(fibres));
+      const parts = connectedComponents(HOSTS, layout.cables, new Set(fibres));
       expect(parts).toHaveLength(2);
       expect(parts).toContainEqual(apart);
     },
   );
 
-  test('a ring round a node cuts all of its cables and no other', () => {
+  test('a ring around a node cuts exactly that node’s cables', () => {
     for (const [host, node] of Object.entries(layout.nodes)) {
       const ring = Array.from({ length: 40 }, (_, i) => ({
         x: node.x + 16 * Math.cos((i / 39) * 2 * Math.PI),
         y: node.y + 16 * Math.sin((i / 39) * 2 * Math.PI),
       }));
-      const cut = marksOf(ring, layout.cables, nodesOf(layout), 'mouse').map(({ fibre }) => fibre);
+      const cut = strokeCuts(ring, layout.cables, nodesOf(layout), 'mouse').map(
+        ({ fibre }) => fibre,
+      );
       const its = layout.cables.filter(({ a, b }) => a === host || b === host);
       expect(cut).toEqual(its.map(({ fibre }) => fibre));
     }
   });
 });
 
-test('places along a cable run evenly from one end to the other', () => {
+test('positions along a cable are evenly spaced by length', () => {
   fc.assert(
     fc.property(anyCable, fc.nat(999), ([, cable], where) => {
-      const here = pointAt(cable, where);
-      const next = pointAt(cable, where + 1);
-      // One per mille of the length, up to the chord of the sampling.
+      const here = pointOnCable(cable, where);
+      const next = pointOnCable(cable, where + 1);
+      // One step is a thousandth of the length, within the error of the polyline sampling.
       expect(distance(here, next)).toBeGreaterThan(0.0009 * cable.length);
       expect(distance(here, next)).toBeLessThan(0.0011 * cable.length);
       expect(nearestPlace(cable, here).where).toBeCloseTo(where, 3);
@@ -116,20 +118,20 @@ test('places along a cable run evenly from one end to the other', () => {
   );
 });
 
-test('drawn over and back a cable is whole, over a third time it is cut', () => {
+test('a stroke cuts a cable only if it crosses it an odd number of times', () => {
   fc.assert(
     fc.property(
       anyCable,
       fc.integer({ min: 200, max: 800 }),
       fc.integer({ min: 1, max: 5 }),
       ([layout, cable], where, times) => {
-        const { x, y, angle } = pointAt(cable, where);
+        const { x, y, angle } = pointOnCable(cable, where);
         const side = (sign: number): Point => ({
           x: x + sign * 40 * Math.sin(angle),
           y: y - sign * 40 * Math.cos(angle),
         });
         const line = Array.from({ length: times + 1 }, (_, i) => side(i % 2 === 0 ? 1 : -1));
-        const marks = marksOf(line, [cable], nodesOf(layout), 'mouse');
+        const marks = strokeCuts(line, [cable], nodesOf(layout), 'mouse');
         expect(marks.map(({ fibre }) => fibre)).toEqual(times % 2 === 1 ? [cable.fibre] : []);
         if (marks[0]) expect(Math.abs(marks[0].where - where)).toBeLessThanOrEqual(2);
       },
@@ -137,18 +139,18 @@ test('drawn over and back a cable is whole, over a third time it is cut', () => 
   );
 });
 
-test('the line snaps a cable just before it reaches it, by the tolerance of the pointer', () => {
+test('a stroke that ends within the pointer’s snap tolerance of a cable cuts it', () => {
   fc.assert(
     fc.property(anyCable, fc.integer({ min: 300, max: 700 }), ([layout, cable], where) => {
-      const { x, y, angle } = pointAt(cable, where);
+      const { x, y, angle } = pointOnCable(cable, where);
       const away = (far: number): Point => ({
         x: x + far * Math.sin(angle),
         y: y - far * Math.cos(angle),
       });
-      // Far is measured again: a bent cable may be nearer elsewhere.
+      // Measure the actual distance: a curved cable may be closer elsewhere.
       const reaches = (far: number): number => nearestPlace(cable, away(far)).distance;
       const cut = (to: number, pointer: 'mouse' | 'finger'): number =>
-        marksOf([away(60), away(to)], [cable], nodesOf(layout), pointer).length;
+        strokeCuts([away(60), away(to)], [cable], nodesOf(layout), pointer).length;
       fc.pre(reaches(60) > 30);
       expect(cut(8, 'mouse')).toBe(1);
       expect(cut(18, 'mouse')).toBe(reaches(18) <= 12 ? 1 : 0);
@@ -165,7 +167,7 @@ test('a closed stroke cuts exactly the cables between its inside and its outside
     radii: fc.array(fc.double({ min: 30, max: 260, noNaN: true }), { minLength: 6, maxLength: 14 }),
   });
   fc.assert(
-    fc.property(anyStage, star, (layout, { x, y, radii }) => {
+    fc.property(anyLayout, star, (layout, { x, y, radii }) => {
       const ring = [...radii, radii[0] ?? 30].map((r, i) => ({
         x: x * layout.width + r * Math.cos((i / radii.length) * 2 * Math.PI),
         y: y * layout.height + r * Math.sin((i / radii.length) * 2 * Math.PI),
@@ -175,10 +177,12 @@ test('a closed stroke cuts exactly the cables between its inside and its outside
         return node !== undefined && insidePolygon(node, ring);
       });
       fc.pre(within.length > 0);
-      const cut = marksOf(ring, layout.cables, nodesOf(layout), 'mouse').map(({ fibre }) => fibre);
+      const cut = strokeCuts(ring, layout.cables, nodesOf(layout), 'mouse').map(
+        ({ fibre }) => fibre,
+      );
       const between = layout.cables.filter(({ a, b }) => within.includes(a) !== within.includes(b));
       expect(cut).toEqual(between.map(({ fibre }) => fibre));
-      const parts = components(HOSTS, layout.cables, new Set(cut));
+      const parts = connectedComponents(HOSTS, layout.cables, new Set(cut));
       expect(
         parts.every(
           (part) => part.every((h) => within.includes(h)) || !part.some((h) => within.includes(h)),
@@ -189,14 +193,14 @@ test('a closed stroke cuts exactly the cables between its inside and its outside
   );
 });
 
-test('segments cross as exact integer arithmetic says', () => {
+test('segment intersection agrees with exact integer arithmetic', () => {
   const point = fc.record({
     x: fc.integer({ min: 0, max: 30 }),
     y: fc.integer({ min: 0, max: 30 }),
   });
   fc.assert(
     fc.property(point, point, point, point, (p, q, a, b) => {
-      // Solved as two parameters over a common determinant, ends excluded.
+      // Solve for both parameters with Cramer's rule, excluding the endpoints.
       const det = (q.x - p.x) * (b.y - a.y) - (q.y - p.y) * (b.x - a.x);
       fc.pre(det !== 0);
       const s = (a.x - p.x) * (b.y - a.y) - (a.y - p.y) * (b.x - a.x);
@@ -210,7 +214,7 @@ test('segments cross as exact integer arithmetic says', () => {
   );
 });
 
-test('components are the classes of mutual reach', () => {
+test('connected components match the transitive closure of the uncut cables', () => {
   const names = ['p', 'q', 'r', 's', 't', 'u'];
   const edge = fc.tuple(fc.constantFrom(...names), fc.constantFrom(...names));
   fc.assert(
@@ -220,7 +224,7 @@ test('components are the classes of mutual reach', () => {
       (edges, cuts) => {
         const cables = edges.map(([a, b], i) => ({ fibre: String(i), a, b }));
         const cut = new Set(cables.filter((_, i) => cuts[i]).map(({ fibre }) => fibre));
-        // Floyd and Warshall, from scratch.
+        // Floyd-Warshall as the reference.
         const reach = new Set(names.map((n) => `${n}${n}`));
         for (const { fibre, a, b } of cables) {
           if (!cut.has(fibre)) [`${a}${b}`, `${b}${a}`].forEach((pair) => reach.add(pair));
@@ -228,7 +232,7 @@ test('components are the classes of mutual reach', () => {
         for (const via of names)
           for (const a of names)
             for (const b of names) if (reach.has(a + via) && reach.has(via + b)) reach.add(a + b);
-        const parts = components(names, cables, cut);
+        const parts = connectedComponents(names, cables, cut);
         expect(parts.flat().toSorted()).toEqual(names);
         for (const a of names)
           for (const b of names)
@@ -240,10 +244,10 @@ test('components are the classes of mutual reach', () => {
   );
 });
 
-test('patterns: plain for the largest, stripes for the one with the first place, dots beside', () => {
-  const layout = stage([704, 660]);
+test('partition shading is plain for the largest group, striped for the first site’s, else dotted', () => {
+  const layout = layoutFor([704, 660]);
   const patterns = (fibres: string[]): number[] =>
-    defaultGroups(components(HOSTS, layout.cables, new Set(fibres)), (host) => host).map(
+    defaultGroups(connectedComponents(HOSTS, layout.cables, new Set(fibres)), (host) => host).map(
       ({ pattern }) => pattern,
     );
   expect(patterns(NAMED['island city'].fibres)).toEqual([1, 2]);

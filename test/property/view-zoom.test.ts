@@ -1,8 +1,8 @@
-/** A closer look: the arithmetic of the view, and what it does to everything that is drawn. */
+/** Map zoom: the view transform and its effect on everything drawn. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { MUMBAI } from '../../src/atlas/mumbai.ts';
-import { nearestPlace, pointAt } from '../../src/view/cable-curve.ts';
+import { nearestPlace, pointOnCable } from '../../src/render/cable-curve.ts';
 import {
   contains,
   distance,
@@ -10,20 +10,26 @@ import {
   holds,
   insidePolygon,
   overlaps,
-} from '../../src/view/geometry.ts';
-import type { Point, Rect } from '../../src/view/geometry.ts';
-import { components } from '../../src/view/groups.ts';
-import { layOut } from '../../src/view/layout.ts';
-import type { MapLayout } from '../../src/view/layout.ts';
-import { placePlates } from '../../src/view/plates.ts';
-import type { Plates } from '../../src/view/plates.ts';
-import { obstaclesOf } from '../../src/view/spots.ts';
-import { crossings, marksOf, SNAP } from '../../src/view/stroke.ts';
-import { CLOSEST, isWhole, moved, panned, WHOLE, zoomed } from '../../src/view/view.ts';
-import type { View } from '../../src/view/view.ts';
-import { washesOf } from '../../src/view/wash.ts';
-import { carriedPlates, settledPlates } from '../../src/view/zoomed-plates.ts';
-import { offStage, seenAt, shownPlace, zoomedLayout, zoomedWashes } from '../../src/view/zoomed.ts';
+} from '../../src/render/geometry.ts';
+import type { Point, Rect } from '../../src/render/geometry.ts';
+import { connectedComponents } from '../../src/render/groups.ts';
+import { layOut } from '../../src/render/layout.ts';
+import type { MapLayout } from '../../src/render/layout.ts';
+import { placePlates } from '../../src/render/plates.ts';
+import type { Plates } from '../../src/render/plates.ts';
+import { obstaclesOf } from '../../src/render/spots.ts';
+import { crossings, strokeCuts, SNAP } from '../../src/render/stroke.ts';
+import { CLOSEST, isWholeMap, moved, panned, WHOLE, zoomedView } from '../../src/render/view.ts';
+import type { MapViewTransform } from '../../src/render/view.ts';
+import { washesOf } from '../../src/render/wash.ts';
+import { carriedPlates, settledPlates } from '../../src/render/zoomed-plates.ts';
+import {
+  panIntoViewport,
+  seenAt,
+  shownPlace,
+  zoomedLayout,
+  zoomedWashes,
+} from '../../src/render/zoomed.ts';
 
 const TEXTS = Object.keys(MUMBAI.hosts).map((host) => ({
   host,
@@ -38,29 +44,32 @@ const SIZES = [
   [390, 592],
   [360, 248],
 ] as const;
-const STAGES = SIZES.map(([width, height]) => layOut(MUMBAI, { width, height }, TEXTS));
+const LAYOUTS = SIZES.map(([width, height]) => layOut(MUMBAI, { width, height }, TEXTS));
 const ISLAND = ['mahim-causeway', 'dadar-sion-rail', 'harbour'];
 const WEST = ['western-line', 'airoli'];
 
 const share = fc.double({ min: 0, max: 1, noNaN: true });
 const spot = fc.record({ x: share, y: share });
 const factor = fc.double({ min: 0.1, max: 10, noNaN: true });
-const anyView: fc.Arbitrary<View> = fc
+const anyView: fc.Arbitrary<MapViewTransform> = fc
   .tuple(fc.double({ min: 1.01, max: CLOSEST, noNaN: true }), spot)
-  .map(([k, at]) => zoomed(WHOLE, at, k));
-/** By number: a failure should not print a coast. */
-const anyStage = fc.nat(STAGES.length - 1);
-const stage = (index: number): MapLayout => {
-  const layout = STAGES[index];
+  .map(([k, at]) => zoomedView(WHOLE, at, k));
+/** Generate an index, so that a failure does not print a whole layout. */
+const anyLayoutIndex = fc.nat(LAYOUTS.length - 1);
+const layoutAt = (index: number): MapLayout => {
+  const layout = LAYOUTS[index];
   if (!layout) throw new Error(`no stage ${index}`);
   return layout;
 };
 
-/** The place of the whole map that is seen at a point; both in shares of the stage. */
-const behind = ({ k, x, y }: View, at: Point): Point => ({ x: (at.x - x) / k, y: (at.y - y) / k });
+/** Maps a viewport point to the unzoomed map. Both are fractions of the viewport size. */
+const unzoomed = ({ k, x, y }: MapViewTransform, at: Point): Point => ({
+  x: (at.x - x) / k,
+  y: (at.y - y) / k,
+});
 
-describe('the view', () => {
-  test('stays within its limits whatever hands do', () => {
+describe('the zoom transform', () => {
+  test('stays within its limits under any gestures', () => {
     const act = fc.tuple(spot, spot, factor);
     fc.assert(
       fc.property(fc.array(act, { maxLength: 30 }), (acts) => {
@@ -73,54 +82,55 @@ describe('the view', () => {
             expect(offset).toBeLessThanOrEqual(0);
             expect(offset).toBeGreaterThanOrEqual(1 - view.k);
           }
-          // Nothing but the whole map is drawn as the whole map.
+          // Scale 1 is always the WHOLE constant itself.
           if (view.k === 1) expect(view).toBe(WHOLE);
         }
       }),
     );
   });
 
-  test('coming closer keeps the place under the pointer there, wherever it is', () => {
+  test('keeps the point under the pointer fixed when zooming in', () => {
     const closer = fc.double({ min: 1, max: 8, noNaN: true });
     fc.assert(
       fc.property(anyView, spot, closer, (view, at, by) => {
-        const next = zoomed(view, at, by);
-        expect(distance(behind(next, at), behind(view, at))).toBeLessThan(1e-9);
+        const next = zoomedView(view, at, by);
+        expect(distance(unzoomed(next, at), unzoomed(view, at))).toBeLessThan(1e-9);
       }),
     );
   });
 
-  test('two fingers carry their places with them, as far as the frame goes', () => {
+  test('keeps a pinched point under the fingers unless clamped at the edge', () => {
     fc.assert(
       fc.property(anyView, spot, spot, factor, (view, from, to, by) => {
         const next = moved(view, from, to, by);
-        const place = behind(view, from);
+        const place = unzoomed(view, from);
         const inFrame =
-          !isWhole(next) && [next.x, next.y].every((offset) => offset < 0 && offset > 1 - next.k);
-        if (inFrame) expect(distance(behind(next, to), place)).toBeLessThan(1e-9);
+          !isWholeMap(next) &&
+          [next.x, next.y].every((offset) => offset < 0 && offset > 1 - next.k);
+        if (inFrame) expect(distance(unzoomed(next, to), place)).toBeLessThan(1e-9);
       }),
     );
   });
 
-  test('is the same object when nothing changes', () => {
-    expect(zoomed(WHOLE, { x: 0.3, y: 0.9 }, 0.5)).toBe(WHOLE);
+  test('returns the same object when nothing changes', () => {
+    expect(zoomedView(WHOLE, { x: 0.3, y: 0.9 }, 0.5)).toBe(WHOLE);
     expect(panned(WHOLE, 0.4, -0.4)).toBe(WHOLE);
-    const closest = zoomed(WHOLE, { x: 0.2, y: 0.7 }, 100);
+    const closest = zoomedView(WHOLE, { x: 0.2, y: 0.7 }, 100);
     expect(closest.k).toBe(CLOSEST);
-    expect(zoomed(closest, { x: 0.5, y: 0.5 }, 2)).toBe(closest);
-    expect(zoomed(closest, { x: 0.5, y: 0.5 }, 0.01)).toBe(WHOLE);
+    expect(zoomedView(closest, { x: 0.5, y: 0.5 }, 2)).toBe(closest);
+    expect(zoomedView(closest, { x: 0.5, y: 0.5 }, 0.01)).toBe(WHOLE);
   });
 });
 
-describe('the layout', () => {
-  test('of the whole map is the whole map', () => {
-    for (const whole of STAGES) expect(zoomedLayout(whole, WHOLE)).toBe(whole);
+describe('the zoomed layout', () => {
+  test('is the original object at scale 1', () => {
+    for (const whole of LAYOUTS) expect(zoomedLayout(whole, WHOLE)).toBe(whole);
   });
 
-  test('scales places and cables; signs and people keep size and stay with their places', () => {
+  test('scales nodes and cables, while value labels and client pins keep their size and offset', () => {
     fc.assert(
-      fc.property(anyStage, anyView, (index, view) => {
-        const whole = stage(index);
+      fc.property(anyLayoutIndex, anyView, (index, view) => {
+        const whole = layoutAt(index);
         const closer = zoomedLayout(whole, view);
         for (const host of HOSTS) {
           const [was, is] = [whole.nodes[host], closer.nodes[host]];
@@ -149,8 +159,8 @@ describe('the layout', () => {
           const is = closer.cables[i];
           if (!is) throw new Error('a cable is lost');
           for (const where of [0, 120, 500, 1000]) {
-            const at = seenAt(view, whole, pointAt(cable, where));
-            expect(distance(pointAt(is, where), at)).toBeLessThan(1e-6);
+            const at = seenAt(view, whole, pointOnCable(cable, where));
+            expect(distance(pointOnCable(is, where), at)).toBeLessThan(1e-6);
           }
         });
         expect([closer.unit, closer.cableWidth]).toEqual([whole.unit, whole.cableWidth]);
@@ -158,15 +168,15 @@ describe('the layout', () => {
     );
   });
 
-  test('shows land exactly where the whole map has land', () => {
+  test('shows land exactly where the unzoomed map does', () => {
     fc.assert(
-      fc.property(anyStage, anyView, spot, (index, view, at) => {
-        const whole = stage(index);
+      fc.property(anyLayoutIndex, anyView, spot, (index, view, at) => {
+        const whole = layoutAt(index);
         const closer = zoomedLayout(whole, view);
         const p = { x: at.x * whole.width, y: at.y * whole.height };
         const seen = seenAt(view, whole, p);
         fc.pre(holds({ x: 0, y: 0, width: whole.width, height: whole.height }, seen));
-        // The whole map drops corners closer than a pixel or two: near a coast either may be right.
+        // The unzoomed coast is simplified by a pixel or two, so skip points near it.
         const rings = whole.lands.flatMap(({ ring }) => ring);
         fc.pre(rings.every((corner) => distance(corner, p) > 12));
         const onLand = (layout: MapLayout, q: Point): boolean =>
@@ -177,13 +187,13 @@ describe('the layout', () => {
   });
 });
 
-describe('a stroke', () => {
+describe('a cut stroke', () => {
   const line = fc.array(spot, { minLength: 2, maxLength: 12 });
 
-  test('crosses the same cables at any scale, at the same places', () => {
+  test('crosses the same cables at the same positions at any zoom', () => {
     fc.assert(
-      fc.property(anyStage, anyView, line, (index, view, shares) => {
-        const whole = stage(index);
+      fc.property(anyLayoutIndex, anyView, line, (index, view, shares) => {
+        const whole = layoutAt(index);
         const closer = zoomedLayout(whole, view);
         const drawn = shares.map(({ x, y }) => ({ x: x * whole.width, y: y * whole.height }));
         const seen = drawn.map((p) => seenAt(view, whole, p));
@@ -201,8 +211,8 @@ describe('a stroke', () => {
   });
 
   /**
-   * Corners of which no two are one and no three stand in a row: a line that retraces itself crosses
-   * itself or not by its last bit, and no hand draws one.
+   * Distinct, non-collinear corners: whether a retraced line crosses itself depends on rounding, and no user draws
+   * one.
    */
   const crooked = fc
     .uniqueArray(fc.tuple(fc.nat(199), fc.nat(199)), {
@@ -217,10 +227,10 @@ describe('a stroke', () => {
       })),
     );
 
-  test('cuts the same set at any scale, unless an end snaps', () => {
+  test('cuts the same cables at any zoom, unless an end snaps to a cable', () => {
     fc.assert(
-      fc.property(anyStage, anyView, crooked, (index, view, shares) => {
-        const whole = stage(index);
+      fc.property(anyLayoutIndex, anyView, crooked, (index, view, shares) => {
+        const whole = layoutAt(index);
         const closer = zoomedLayout(whole, view);
         const drawn = shares.map(({ x, y }) => ({ x: x * whole.width, y: y * whole.height }));
         const ends = [drawn[0], drawn.at(-1)].filter((p) => p !== undefined);
@@ -232,7 +242,7 @@ describe('a stroke', () => {
           ),
         );
         const set = (layout: MapLayout, points: readonly Point[]): string[] =>
-          marksOf(points, layout.cables, Object.values(layout.nodes), 'finger').map(
+          strokeCuts(points, layout.cables, Object.values(layout.nodes), 'finger').map(
             ({ fibre }) => fibre,
           );
         const seen = drawn.map((p) => seenAt(view, whole, p));
@@ -242,24 +252,24 @@ describe('a stroke', () => {
   });
 });
 
-describe('washes', () => {
-  test.each([ISLAND, WEST])('keep to the same land and hold the same places: %s', (...fibres) => {
+describe('partition shading', () => {
+  test.each([ISLAND, WEST])('covers the same land and sites at any zoom: %s', (...fibres) => {
     const cut = new Set(fibres);
     const cutAt = new Map(fibres.map((fibre) => [fibre, 500]));
-    const groups = components(HOSTS, STAGES[0]?.cables ?? [], cut).map((hosts, i) => ({
+    const groups = connectedComponents(HOSTS, LAYOUTS[0]?.cables ?? [], cut).map((hosts, i) => ({
       hosts,
       pattern: ([1, 2, 3] as const)[i] ?? 3,
     }));
-    for (const whole of STAGES) {
+    for (const whole of LAYOUTS) {
       const washes = washesOf(whole, groups, cutAt);
       expect(zoomedWashes(washes, WHOLE, whole)).toBe(washes);
       for (const k of [1.3, 2.5, CLOSEST]) {
         for (const at of Object.values(whole.nodes)) {
-          const view = zoomed(WHOLE, { x: at.x / whole.width, y: at.y / whole.height }, k);
+          const view = zoomedView(WHOLE, { x: at.x / whole.width, y: at.y / whole.height }, k);
           const closer = zoomedLayout(whole, view);
           const closerWashes = zoomedWashes(washes, view, closer);
           for (const { land, pattern, area } of closerWashes.areas) {
-            // A wash without its land would flood the stage.
+            // Shading without a landmass to clip to would fill the viewport.
             const shape = closer.lands.find(({ id }) => id === land);
             expect(shape).toBeDefined();
             for (const host of shape?.hosts ?? []) {
@@ -276,10 +286,10 @@ describe('washes', () => {
   });
 });
 
-describe('plates', () => {
+describe('partition labels', () => {
   const cut = new Set(ISLAND);
-  const plated = STAGES.map((whole) => {
-    const chips = components(HOSTS, whole.cables, cut).map((hosts, i) => ({
+  const plated = LAYOUTS.map((whole) => {
+    const chips = connectedComponents(HOSTS, whole.cables, cut).map((hosts, i) => ({
       group: String(i),
       pattern: 1 as const,
       name: 'South',
@@ -293,22 +303,22 @@ describe('plates', () => {
     return { whole, plates: placePlates(whole, { chips, counter }, ['bkc'], []) };
   });
 
-  const onStage = (index: number): { whole: MapLayout; plates: Plates } => {
+  const platesAt = (index: number): { whole: MapLayout; plates: Plates } => {
     const one = plated[index];
     if (!one) throw new Error(`no stage ${index}`);
     return one;
   };
 
-  test('keep their size and go with their places while the view moves', () => {
+  test('keep their size and follow their sites while the view moves', () => {
     fc.assert(
-      fc.property(anyStage, anyView, (index, view) => {
-        const { whole, plates } = onStage(index);
+      fc.property(anyLayoutIndex, anyView, (index, view) => {
+        const { whole, plates } = platesAt(index);
         const closer = zoomedLayout(whole, view);
         const carried = carriedPlates(plates, 'nariman-point', whole, closer);
         carried.chips.forEach(({ rect, chip }, i) => {
           const was = plates.chips[i]?.rect;
           expect([rect.width, rect.height]).toEqual([was?.width, was?.height]);
-          // As near to something of its own as it was.
+          // The label is no farther from its group's nodes and cables than before.
           const own = [whole, closer].map(({ nodes, cables }) => [
             ...chip.hosts.flatMap((host) => nodes[host] ?? []),
             ...cables
@@ -330,11 +340,11 @@ describe('plates', () => {
     );
   });
 
-  test('at rest are on the stage, off everything, and only for groups that are seen', () => {
+  test('settle inside the viewport without overlaps, and only for visible groups', () => {
     const button = { x: 280, y: 500, width: 100, height: 44 };
     fc.assert(
-      fc.property(anyStage, anyView, (index, view) => {
-        const { whole, plates } = onStage(index);
+      fc.property(anyLayoutIndex, anyView, (index, view) => {
+        const { whole, plates } = platesAt(index);
         const layout = zoomedLayout(whole, view);
         const carried = carriedPlates(plates, 'nariman-point', whole, layout);
         const settled = settledPlates(layout, carried, 'nariman-point', ['bkc'], [button]);
@@ -363,22 +373,22 @@ describe('plates', () => {
     );
   });
 
-  test('on the whole map stand where they always stood', () => {
+  test('keep their original positions at scale 1', () => {
     for (const { whole, plates } of plated) {
       expect(settledPlates(whole, plates, 'nariman-point', ['bkc'], [])).toEqual(plates);
     }
   });
 });
 
-describe('what a key brings in sight', () => {
-  test('a sign, wherever the view was', () => {
+describe('keyboard focus on a zoomed map', () => {
+  test('pans a value label into view from anywhere', () => {
     fc.assert(
-      fc.property(anyStage, anyView, fc.constantFrom(...HOSTS), (index, view, host) => {
-        const whole = stage(index);
+      fc.property(anyLayoutIndex, anyView, fc.constantFrom(...HOSTS), (index, view, host) => {
+        const whole = layoutAt(index);
         const layout = zoomedLayout(whole, view);
         const rect = layout.signs.find((sign) => sign.host === host)?.rect;
         if (!rect) throw new Error('no sign');
-        const off = offStage(layout, rect);
+        const off = panIntoViewport(layout, rect);
         const next = off ? panned(view, off.x / layout.width, off.y / layout.height) : view;
         const now = zoomedLayout(whole, next).signs.find((sign) => sign.host === host)?.rect;
         const frame = grown({ x: 0, y: 0, width: whole.width, height: whole.height }, 0.01);
@@ -387,16 +397,16 @@ describe('what a key brings in sight', () => {
     );
   });
 
-  test('a cable offers its action where it is seen, in the middle of the whole map', () => {
+  test('puts a cable’s action on its visible part, or at its midpoint when unzoomed', () => {
     fc.assert(
-      fc.property(anyStage, anyView, (index, view) => {
-        const whole = stage(index);
+      fc.property(anyLayoutIndex, anyView, (index, view) => {
+        const whole = layoutAt(index);
         const layout = zoomedLayout(whole, view);
         const frame = { x: 0, y: 0, width: layout.width, height: layout.height };
         for (const cable of layout.cables) {
-          const places = Array.from({ length: 49 }, (_, i) => pointAt(cable, 20 + 20 * i));
+          const places = Array.from({ length: 49 }, (_, i) => pointOnCable(cable, 20 + 20 * i));
           if (!places.some((p) => holds(frame, p))) continue;
-          expect(holds(frame, pointAt(cable, shownPlace(layout, cable)))).toBe(true);
+          expect(holds(frame, pointOnCable(cable, shownPlace(layout, cable)))).toBe(true);
         }
         for (const cable of whole.cables) expect(shownPlace(whole, cable)).toBe(500);
       }),

@@ -1,6 +1,6 @@
 /**
- * Small histories of a store whose copies hear of each other's writes late, in any order or never, and
- * whose clients wander: most of them keep some model and break another.
+ * Generates small histories of a store with late, reordered or lost replication and non-sticky clients. Most
+ * satisfy some consistency models and violate others.
  */
 import { History } from '../../src/engine/history/recorder.ts';
 import type { OperationRecord } from '../../src/engine/history/history.ts';
@@ -8,24 +8,24 @@ import { INITIAL, operationId } from '../../src/engine/model.ts';
 import type { Operation, OperationId, VersionId } from '../../src/engine/model.ts';
 
 const KEYS = ['x', 'y'] as const;
-type Copy = Record<(typeof KEYS)[number], VersionId>;
+type ReplicaStore = Record<(typeof KEYS)[number], VersionId>;
 
 interface Open {
   readonly id: OperationId;
   readonly op: Operation;
-  /** What it saw when it took effect. */
+  /** The version read when the operation took effect. Null until then. */
   saw: VersionId | null;
 }
 
-/** Interprets numbers. `lies` in 0..100: the chance that an answer is some other version. */
+/** Decodes random numbers into a history. `lies` is the percent chance of returning a random version. */
 export function storeHistory(
   numbers: readonly number[],
   { clients = 3, copies = 2, operations = 10, lies = 3 } = {},
 ): readonly OperationRecord[] {
   const history = new History();
-  const stores = Array.from({ length: copies }, (): Copy => ({ x: INITIAL, y: INITIAL }));
+  const stores = Array.from({ length: copies }, (): ReplicaStore => ({ x: INITIAL, y: INITIAL }));
   const travelling: {
-    readonly key: keyof Copy;
+    readonly key: keyof ReplicaStore;
     readonly version: VersionId;
     readonly to: number;
   }[] = [];
@@ -37,7 +37,7 @@ export function storeHistory(
   const home = (client: number): number => (take(8) === 0 ? take(copies) : client % copies);
   const takeEffect = (client: number, { id, op }: Open): VersionId => {
     const where = home(client);
-    const key = op.key as keyof Copy;
+    const key = op.key as keyof ReplicaStore;
     const saw = stores[where]![key];
     if (op.f === 'read' || (op.f === 'cas' && op.expected !== saw)) return saw;
     stores[where]![key] = id;
@@ -73,9 +73,9 @@ export function storeHistory(
       open[client] = { id, op, saw: null };
       continue;
     }
-    const deed = take(8);
-    if (deed > 1 && doing.saw === null) doing.saw = takeEffect(client, doing);
-    if (deed < 4 && deed > 0) continue;
+    const choice = take(8);
+    if (choice > 1 && doing.saw === null) doing.saw = takeEffect(client, doing);
+    if (choice < 4 && choice > 0) continue;
     open[client] = null;
     const { id, op, saw } = doing;
     if (saw === null) {
@@ -84,8 +84,8 @@ export function storeHistory(
       continue;
     }
     const known = versions[op.key]!.filter((version) => version !== id);
-    const told = take(100) < lies ? known[take(known.length)]! : saw;
-    const seen = { id: told, data: 0 };
+    const returned = take(100) < lies ? known[take(known.length)]! : saw;
+    const seen = { id: returned, data: 0 };
     if (op.f === 'cas' && op.expected !== saw) {
       history.complete(id, at, { outcome: 'declined', why: 'mismatch', seen, answeredBy: [] });
     } else if (op.f === 'write') history.complete(id, at, { outcome: 'ok', answeredBy: [] });

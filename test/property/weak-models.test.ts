@@ -1,11 +1,14 @@
-/** The weaker models against their definitions, on every kind of small history. */
+/** Checks the weak consistency models against brute-force definitions on small random histories. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { WeakModels } from '../../src/engine/checker/weak/models.ts';
 import type { WeakModel } from '../../src/engine/checker/weak/models.ts';
-import { only } from '../../src/engine/checker/weak/proof.ts';
-import type { Access, Transaction } from '../../src/engine/checker/weak/transactions.ts';
-import { holds } from './weak-oracle.ts';
+import { subHistory } from '../../src/engine/checker/weak/proof.ts';
+import type {
+  TransactionAccess,
+  WeakModelTransaction,
+} from '../../src/engine/checker/weak/transactions.ts';
+import { oracleHolds } from './weak-oracle.ts';
 
 const RUNS = process.env['PROVE'] ? 20_000 : 1000;
 const MODELS: readonly WeakModel[] = [
@@ -37,8 +40,8 @@ const draws = (accesses: number): fc.Arbitrary<readonly Draw[]> =>
     { minLength: 2, maxLength: 6, size: 'max' },
   );
 
-/** Every write gets a value of its own; a read returns any of them, mostly, or what was there at first. */
-function transactionsFrom(drawn: readonly Draw[], single: boolean): Transaction[] {
+/** Each write gets a unique value. A read returns any written value of its key, or the initial one. */
+function transactionsFrom(drawn: readonly Draw[], single: boolean): WeakModelTransaction[] {
   const written: Record<string, number[]> = { x: [], y: [] };
   let next = 0;
   const plans = drawn.map(({ session, certain, accesses }) => ({
@@ -59,7 +62,7 @@ function transactionsFrom(drawn: readonly Draw[], single: boolean): Transaction[
     session,
     certain,
     accesses: (single ? plan.slice(0, plan[0]!.f === 'read' ? 2 : 1) : plan).map(
-      ({ f, key, value, pick }): Access => {
+      ({ f, key, value, pick }): TransactionAccess => {
         if (f === 'write') return { f, key, value };
         const values = [null, ...written[key]!];
         return { f, key, value: values[pick % values.length]! };
@@ -70,22 +73,22 @@ function transactionsFrom(drawn: readonly Draw[], single: boolean): Transaction[
 
 describe.each([
   ['single operations', 1, MODELS],
-  // Weak causality is about reads one by one.
+  // Weak causal consistency is defined for single reads only.
   ['transactions', 3, MODELS.filter((model) => model !== 'weak-causal')],
 ] as const)('%s', (_, accesses, models) => {
-  test.each(models)('%s holds exactly when some order explains the history', (model) => {
+  test.each(models)('the %s verdict matches the brute-force oracle', (model) => {
     const seen = { ok: 0, violated: 0 };
     fc.assert(
       fc.property(draws(accesses), (drawn) => {
         const transactions = transactionsFrom(drawn, accesses === 1);
         const { verdict, proof } = new WeakModels(transactions).judge(model);
-        expect(verdict).toBe(holds(model, transactions) ? 'ok' : 'violated');
+        expect(verdict).toBe(oracleHolds(model, transactions) ? 'ok' : 'violated');
         seen[verdict as 'ok' | 'violated']++;
-        // The proof is a violation by itself, and nothing in it is superfluous.
+        // The proof must be a violation by itself, and minimal.
         if (proof?.kind !== 'cycle' && proof?.kind !== 'search') return;
         const { operations } = proof;
         const judged = (left: readonly number[]): unknown =>
-          new WeakModels(only(transactions, left)).judge(model).verdict;
+          new WeakModels(subHistory(transactions, left)).judge(model).verdict;
         expect(judged(operations)).toBe('violated');
         for (const each of operations) {
           expect(judged(operations.filter((other) => other !== each))).toBe('ok');
@@ -97,10 +100,10 @@ describe.each([
   });
 });
 
-describe('a history whose every order fails for a reason of its own', () => {
+describe('a sequential consistency violation with no single cycle', () => {
   /**
-   * x was made 1 and 2. Were 1 first, whoever read it would have been before 2, and with him both
-   * values of y, though two read one each after 2. Were 2 first, the same would befall z.
+   * x is written as 1 and as 2. If 1 comes first, its reader precedes the write of 2, and so do both writes of y,
+   * yet two later reads return different values of y. If 2 comes first, the same happens to z.
    */
   const gadget = (x: number, key: string): string[] => [
     `w ${key} 1, w ${key}-one 1`,
@@ -111,14 +114,14 @@ describe('a history whose every order fails for a reason of its own', () => {
     `r ${key}-go 1, r ${key} 2`,
   ];
   const transactions = [...gadget(1, 'y'), ...gadget(2, 'z')].flatMap((line, session) =>
-    line.split(', ').map((said): Transaction => {
-      const [f, key, value] = said.split(' ');
+    line.split(', ').map((accessText): WeakModelTransaction => {
+      const [f, key, value] = accessText.split(' ');
       const access = { f: f === 'r' ? 'read' : 'write', key: key!, value: Number(value) } as const;
       return { session, certain: true, accesses: [access] };
     }),
   );
 
-  test('is found out by searching; nothing in it is superfluous', () => {
+  test('is detected by search, with every transaction in the proof', () => {
     const models = new WeakModels(transactions);
     expect(models.judge('causal').verdict).toBe('ok');
     expect(models.judge('causal-convergence').verdict).toBe('ok');
@@ -131,8 +134,8 @@ describe('a history whose every order fails for a reason of its own', () => {
     expect(proof!.blame).toBe(transactions.length - 1);
   });
 
-  test('is proved by all of it where leaving something out would take too long to judge', () => {
-    const noise = Array.from({ length: 21 }, (_, i): Transaction => {
+  test('gets an unminimized proof when minimizing would take too long', () => {
+    const noise = Array.from({ length: 21 }, (_, i): WeakModelTransaction => {
       const access = { f: 'write', key: i < 3 ? 'x-go' : 'noise', value: 100 + i } as const;
       return { session: 100 + (i % 3), certain: true, accesses: [access] };
     });
@@ -143,30 +146,34 @@ describe('a history whose every order fails for a reason of its own', () => {
     expect(proof!.operations.length).toBeGreaterThan(transactions.length);
   });
 
-  test('is unknown, not held, to whoever may not search for long', () => {
+  test('gives the verdict unknown under a small search budget', () => {
     const judged = new WeakModels(transactions, 20).judge('sequential');
     expect(judged).toEqual({ verdict: 'unknown', why: 'budget', proof: null });
   });
 });
 
-test('a value that two have written, or that means nothing was, leaves the history undecided', () => {
+test('a read of a value written twice, or of a written null, gives the verdict unknown', () => {
   const undecided = { verdict: 'unknown', why: 'undecided', proof: null };
   for (const value of [1, null]) {
-    const [write, read] = (['write', 'read'] as const).map((f): Access => ({ f, key: 'x', value }));
+    const [write, read] = (['write', 'read'] as const).map((f): TransactionAccess => ({
+      f,
+      key: 'x',
+      value,
+    }));
     const sessions = (value === 1 ? [write, write, read] : [write, read]).map(
-      (access, session): Transaction => ({ session, certain: true, accesses: [access!] }),
+      (access, session): WeakModelTransaction => ({ session, certain: true, accesses: [access!] }),
     );
     expect(new WeakModels(sessions).judge('causal')).toEqual(undecided);
   }
 });
 
-test('thousands of sessions at odds over one key are left alone before they fill the memory', () => {
-  const sessions = Array.from({ length: 6000 }, (_, session): Transaction => {
+test('thousands of sessions on one key give unknown instead of exhausting memory', () => {
+  const sessions = Array.from({ length: 6000 }, (_, session): WeakModelTransaction => {
     return { session, certain: true, accesses: [{ f: 'write', key: 'x', value: session + 1 }] };
   });
   const judged = new WeakModels(sessions).judge('causal');
   expect(judged).toEqual({ verdict: 'unknown', why: 'budget', proof: null });
-  const first: Access = { f: 'read', key: 'x', value: -1 };
+  const first: TransactionAccess = { f: 'read', key: 'x', value: -1 };
   const flawed = [...sessions, { session: 0, certain: true, accesses: [first] }];
   expect(new WeakModels(flawed).judge('causal').verdict).toBe('violated');
 });

@@ -1,22 +1,30 @@
-/** Wrong readings of a history: each must be told from the right one by the definitions. */
+/** Faulty weak-model checkers, each of which must disagree with the oracle on some history. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { WeakModels } from '../../src/engine/checker/weak/models.ts';
 import type { WeakModel } from '../../src/engine/checker/weak/models.ts';
 import { transactionsOfRecords } from '../../src/engine/checker/weak/of-records.ts';
-import type { Access, Transaction } from '../../src/engine/checker/weak/transactions.ts';
+import type {
+  TransactionAccess,
+  WeakModelTransaction,
+} from '../../src/engine/checker/weak/transactions.ts';
 import type { OperationRecord } from '../../src/engine/history/history.ts';
 import { storeHistory } from './weak-histories.ts';
-import { holds } from './weak-oracle.ts';
+import { oracleHolds } from './weak-oracle.ts';
 
 type Judge = (model: WeakModel, records: readonly OperationRecord[]) => boolean;
 
-const judge = (model: WeakModel, transactions: readonly Transaction[]): boolean =>
+const judge = (model: WeakModel, transactions: readonly WeakModelTransaction[]): boolean =>
   new WeakModels(transactions).judge(model).verdict === 'ok';
 
-/** The right check, told something else. */
-const told =
-  (change: (transaction: Transaction, record: OperationRecord) => Partial<Transaction>): Judge =>
+/** Builds a faulty checker by distorting each transaction given to the real one. */
+const distorting =
+  (
+    change: (
+      transaction: WeakModelTransaction,
+      record: OperationRecord,
+    ) => Partial<WeakModelTransaction>,
+  ): Judge =>
   (model, records) =>
     judge(
       model,
@@ -25,20 +33,22 @@ const told =
         ...change(transaction, records[at]!),
       })),
     );
-const without = (drop: (access: Access, all: readonly Access[]) => boolean): Judge =>
-  told(({ accesses }) => ({ accesses: accesses.filter((each) => !drop(each, accesses)) }));
+const without = (
+  drop: (access: TransactionAccess, all: readonly TransactionAccess[]) => boolean,
+): Judge =>
+  distorting(({ accesses }) => ({ accesses: accesses.filter((each) => !drop(each, accesses)) }));
 
 const MUTANTS: Readonly<Record<string, readonly [Judge, readonly WeakModel[]]>> = {
   'drops what is unknown': [
-    told(({ certain, accesses }) => ({ accesses: certain ? accesses : [] })),
+    distorting(({ certain, accesses }) => ({ accesses: certain ? accesses : [] })),
     ['sequential', 'causal', 'causal-convergence', 'pram', 'weak-causal'],
   ],
   'takes unknown for done': [
-    told(({ accesses }) => ({ certain: accesses.length > 0 })),
+    distorting(({ accesses }) => ({ certain: accesses.length > 0 })),
     ['sequential', 'causal', 'causal-convergence', 'pram', 'weak-causal', 'read-atomic'],
   ],
   'takes failed for unknown': [
-    told(({ accesses }, { id, op, service, outcome }) => {
+    distorting(({ accesses }, { id, op, service, outcome }) => {
       if (outcome !== 'failed' || op.f === 'read') return {};
       return { accesses: [...accesses, { f: 'write', key: `${service}/${op.key}`, value: id }] };
     }),
@@ -80,9 +90,9 @@ const cases = Object.entries(MUTANTS).flatMap(([name, [mutant, models]]) =>
   models.map((model) => [name, model, mutant] as const),
 );
 
-test.each(cases)('%s: %s notices', (_, model, mutant) => {
+test.each(cases)('the oracle exposes a checker that %s, for %s', (_, model, mutant) => {
   const caught = histories.find(
-    (records) => mutant(model, records) !== holds(model, transactionsOfRecords(records)),
+    (records) => mutant(model, records) !== oracleHolds(model, transactionsOfRecords(records)),
   );
   expect(caught).toBeDefined();
 });

@@ -1,14 +1,17 @@
 /**
- * The definitions of the weaker models, read aloud: every order of a few transactions is tried, for
- * every guess at which of the unknown ones happened. Slow on purpose.
+ * Brute-force definitions of the weak models: tries every order of the transactions, for every subset of those
+ * with unknown outcome. Deliberately simple and slow.
  */
 import type { WeakModel } from '../../src/engine/checker/weak/models.ts';
-import type { Held, Transaction } from '../../src/engine/checker/weak/transactions.ts';
+import type { Held, WeakModelTransaction } from '../../src/engine/checker/weak/transactions.ts';
 
 type Order = (a: number, b: number) => boolean;
 
-/** Whether some guess and some order explain the history. */
-export function holds(model: WeakModel, transactions: readonly Transaction[]): boolean {
+/** True if the history satisfies the model. */
+export function oracleHolds(
+  model: WeakModel,
+  transactions: readonly WeakModelTransaction[],
+): boolean {
   const all = transactions.map((_, i) => i);
   const certain = all.filter((i) => transactions[i]!.certain);
   const guesses = all
@@ -25,12 +28,12 @@ export function holds(model: WeakModel, transactions: readonly Transaction[]): b
 
 function explained(
   model: WeakModel,
-  all: readonly Transaction[],
+  all: readonly WeakModelTransaction[],
   there: readonly number[],
 ): boolean {
   const writes = (i: number, key: string): readonly Held[] =>
     all[i]!.accesses.filter((each) => each.f === 'write' && each.key === key).map((e) => e.value);
-  /** What a transaction read of others, and of whom; null where it cannot have. */
+  /** Each transaction's external reads as [key, writer], or null if one is impossible. */
   const reads = new Map(there.map((i) => [i, outside(i)]));
   function outside(by: number): readonly (readonly [key: string, from: number])[] | null {
     const own = new Map<string, Held>();
@@ -54,7 +57,7 @@ function explained(
   const wr: Order = (a, b) => readsOf(b).some(([, from]) => from === a);
   const co = closure(there, (a, b) => so(a, b) || wr(a, b));
   const isWriter = (i: number): boolean => all[i]!.accesses.some(({ f }) => f === 'write');
-  /** Some order of `nodes` that keeps `before`, in which the reads of `judged` return the latest. */
+  /** True if some order of `nodes` respects `before` and gives each `judged` read the latest write. */
   const latest = (nodes: readonly number[], before: Order, judged: (i: number) => boolean) =>
     someOrder(nodes, before, (i, earlier) =>
       readsOf(i).every(([key, from]) => {
@@ -92,7 +95,7 @@ function explained(
         there,
         (a, b) => so(a, b) || wr(a, b),
         (reader, earlier) => {
-          // Whoever it had to see, and wrote the key, is not after the one it read.
+          // No writer of the key that the reader must see may come after the writer that it read from.
           const mustSee = (seen: number, nth: number): boolean => {
             if (model === 'causal-convergence') return co(seen, reader);
             if (model === 'read-atomic') return so(seen, reader) || wr(seen, reader);
@@ -120,7 +123,7 @@ function closure(nodes: readonly number[], order: Order): Order {
   return (a, b) => reached.get(a)!.has(b);
 }
 
-/** Tries every order that keeps `before`; `fits` sees who came earlier, in that order. */
+/** Tries every order that respects `before`. `fits` receives a node and its predecessors in order. */
 function someOrder(
   nodes: readonly number[],
   before: Order,

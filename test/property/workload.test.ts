@@ -1,15 +1,15 @@
-/** The clients against a service that this test plays itself, replies and all. */
+/** Tests the clients against a fake service. */
 import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import type { ClientOut } from '../../src/engine/kernel/ports.ts';
 import type { OperationRecord } from '../../src/engine/history/history.ts';
 import type { Reply, Request } from '../../src/engine/model.ts';
 import { amountOf, operationId } from '../../src/engine/model.ts';
-import { Clients } from '../../src/engine/workload/clients.ts';
+import { SimulatedClients } from '../../src/engine/workload/clients.ts';
 import type { ClientConfig } from '../../src/engine/workload/clients.ts';
 import type { OpenLoop } from '../../src/engine/workload/schedule.ts';
 
-// The work is bounded by the number of runs, not by the clock of a busy machine.
+// Generous timeout: the run count bounds the work, and a busy machine must not fail the test.
 vi.setConfig({ testTimeout: 60_000 });
 
 const CROWD: OpenLoop = {
@@ -30,7 +30,7 @@ const CLIENT: ClientConfig = {
   retries: 0,
 };
 
-/** A hash in [0, 1) of what is drawn: stateless, as the kernel's is. */
+/** Stateless pseudo-random draw in [0, 1), like the kernel's. */
 function draw(purpose: string, client: number, ordinal: number): number {
   let hash = 2166136261;
   for (const char of `${purpose}/${client}/${ordinal}`) {
@@ -45,15 +45,15 @@ interface Event {
   readonly run: () => void;
 }
 
-/** Alarms and replies in the order of time; `answer` says what the service replies, and how late. */
-class Town {
+/** A minimal event loop for clients. `answer` gives the service's reply and delay, or null for none. */
+class ClientHarness {
   now = 0;
   readonly requests: {
     readonly at: number;
     readonly attempt: number;
     readonly request: Request;
   }[] = [];
-  readonly clients: Clients;
+  readonly clients: SimulatedClients;
   private readonly answer: (
     request: Request,
     attempt: number,
@@ -65,7 +65,7 @@ class Town {
     configs: readonly ClientConfig[],
     answer: (request: Request, attempt: number) => { after: number; reply: Reply } | null,
   ) {
-    this.clients = new Clients(configs);
+    this.clients = new SimulatedClients(configs);
     this.answer = answer;
     this.out = {
       draw,
@@ -105,24 +105,27 @@ const ok = (after: number) => () => ({
   reply: { outcome: 'ok', answeredBy: [1] } satisfies Reply,
 });
 
-test('arrivals, kinds, keys and amounts do not depend on what the service answers', () => {
+test('the generated operations do not depend on the service’s replies', () => {
   const configs = [0, 1, 2].map(() => ({ ...CLIENT, retries: 3, workload: CROWD }));
-  const asked = (town: Town) =>
-    town.runUntil(20_000_000).map(({ id, op, invokedAt }) => ({ id, op, invokedAt }));
-  const quick = asked(new Town(configs, ok(10_000)));
-  const never = asked(new Town(configs, () => null));
+  const asked = (harness: ClientHarness) =>
+    harness.runUntil(20_000_000).map(({ id, op, invokedAt }) => ({ id, op, invokedAt }));
+  const quick = asked(new ClientHarness(configs, ok(10_000)));
+  const never = asked(new ClientHarness(configs, () => null));
   const refused = asked(
-    new Town(configs, () => ({ after: 5_000, reply: { outcome: 'failed', answeredBy: [] } })),
+    new ClientHarness(configs, () => ({
+      after: 5_000,
+      reply: { outcome: 'failed', answeredBy: [] },
+    })),
   );
   expect(quick.length).toBeGreaterThan(3 * 35);
   expect(never).toEqual(quick);
   expect(refused).toEqual(quick);
 });
 
-test('gaps, shares and amounts are those of the workload', () => {
+test('gaps, read share, keys and amounts follow the workload settings', () => {
   const workload = { ...CROWD, start: 2_000_000, end: 400_000_000 };
-  const town = new Town([{ ...CLIENT, workload }], ok(10_000));
-  const records = town.runUntil(500_000_000);
+  const harness = new ClientHarness([{ ...CLIENT, workload }], ok(10_000));
+  const records = harness.runUntil(500_000_000);
   const first = records[0]!.invokedAt;
   expect(first).toBeGreaterThanOrEqual(workload.start);
   expect(first).toBeLessThanOrEqual(workload.start + workload.gapMax);
@@ -141,12 +144,12 @@ test('gaps, shares and amounts are those of the workload', () => {
   expect(new Set(records.map(({ op }) => op.key)).size).toBe(2);
 });
 
-// The second comes while the next operation waits for its own answer.
+// The 450 ms reply arrives while the next operation is already open.
 test.each([260_000, 450_000])(
-  'an answer after %i us is too late: unknown, and a new process',
+  'a reply after %i us misses the deadline: the outcome is unknown and the process id changes',
   (after) => {
-    const town = new Town([{ ...CLIENT, workload: CROWD }], ok(after));
-    const records = town.runUntil(3_000_000);
+    const harness = new ClientHarness([{ ...CLIENT, workload: CROWD }], ok(after));
+    const records = harness.runUntil(3_000_000);
     const closed = records.filter(({ outcome }) => outcome !== null);
     expect(closed.length).toBeGreaterThan(4);
     closed.forEach((record, i) => {
@@ -160,7 +163,7 @@ test.each([260_000, 450_000])(
   },
 );
 
-test('a definite refusal is tried again under the same id, within one interval', () => {
+test('a definite failure is retried under the same id, as one operation', () => {
   const refusedTwice = (_: Request, attempt: number) => ({
     after: 10_000,
     reply: {
@@ -169,61 +172,64 @@ test('a definite refusal is tried again under the same id, within one interval',
       ...(attempt < 2 ? { why: 'no-leader' } : {}),
     } satisfies Reply,
   });
-  const town = new Town([{ ...CLIENT, deadline: 1_000_000, retries: 5 }], refusedTwice);
-  town.act(5, 0, { kind: 'check', key: 'wallet' });
-  const records = town.runUntil(2_000_000);
-  expect(town.requests.map(({ attempt }) => attempt)).toEqual([0, 1, 2]);
-  expect(new Set(town.requests.map(({ request }) => request.id)).size).toBe(1);
+  const harness = new ClientHarness([{ ...CLIENT, deadline: 1_000_000, retries: 5 }], refusedTwice);
+  harness.act(5, 0, { kind: 'check', key: 'wallet' });
+  const records = harness.runUntil(2_000_000);
+  expect(harness.requests.map(({ attempt }) => attempt)).toEqual([0, 1, 2]);
+  expect(new Set(harness.requests.map(({ request }) => request.id)).size).toBe(1);
   expect(records).toMatchObject([
     { id: operationId(0, 0), outcome: 'ok', invokedAt: 5, process: 0, byHand: true },
   ]);
   expect(records[0]?.why).toBeUndefined();
 });
 
-test('retries end with the deadline, and the refusal is the answer', () => {
+test('when retries or time run out, the last failure is the outcome', () => {
   const refusal = (after: number) => () => ({
     after,
     reply: { outcome: 'failed', why: 'no-quorum', answeredBy: [] } satisfies Reply,
   });
-  const town = new Town([{ ...CLIENT, deadline: 200_000, retries: 1000 }], refusal(30_000));
-  town.act(5, 0, { kind: 'check', key: 'wallet' });
-  const [record] = town.runUntil(2_000_000);
+  const harness = new ClientHarness(
+    [{ ...CLIENT, deadline: 200_000, retries: 1000 }],
+    refusal(30_000),
+  );
+  harness.act(5, 0, { kind: 'check', key: 'wallet' });
+  const [record] = harness.runUntil(2_000_000);
   expect(record).toMatchObject({ outcome: 'failed', why: 'no-quorum' });
   expect(record!.finishedAt).toBeLessThan(record!.deadline);
-  expect(town.requests.length).toBeGreaterThan(1);
-  const once = new Town([{ ...CLIENT, retries: 0 }], refusal(30_000));
+  expect(harness.requests.length).toBeGreaterThan(1);
+  const once = new ClientHarness([{ ...CLIENT, retries: 0 }], refusal(30_000));
   once.act(5, 0, { kind: 'check', key: 'wallet' });
   expect(once.runUntil(2_000_000)).toMatchObject([{ outcome: 'failed', finishedAt: 30_005 }]);
   expect(once.requests.length).toBe(1);
 });
 
-test('silence is asked again under the same id, and nothing is refused while an attempt is out', () => {
+test('an unanswered request is retried under the same id, and cannot fail while an attempt is pending', () => {
   const act = { kind: 'check', key: 'wallet' };
   const client = { ...CLIENT, deadline: 500_000, retries: 2, retryAfter: 100_000 };
-  const silent = new Town([client], () => null);
+  const silent = new ClientHarness([client], () => null);
   silent.act(0, 0, act);
   expect(silent.runUntil(1_000_000)).toMatchObject([{ outcome: 'unknown', finishedAt: 500_000 }]);
   expect(silent.requests.map(({ at }) => at)).toEqual([0, 100_000, 200_000]);
   expect(new Set(silent.requests.map(({ request }) => request.id)).size).toBe(1);
 
-  // The first attempt is never answered: what it did is not known when the others are refused.
+  // The first attempt gets no reply, so the outcome stays unknown although the retries fail.
   const refusal = { outcome: 'failed', why: 'no-quorum', answeredBy: [] } satisfies Reply;
-  const refused = new Town([client], (_, attempt) =>
+  const refused = new ClientHarness([client], (_, attempt) =>
     attempt === 0 ? null : { after: 1000, reply: refusal },
   );
   refused.act(0, 0, act);
   expect(refused.runUntil(1_000_000)).toMatchObject([{ outcome: 'unknown', finishedAt: 500_000 }]);
   expect(refused.requests.length).toBe(3);
 
-  // Its answer counts, however late, also between a refusal and the next attempt.
-  const late = new Town([client], (_, attempt) =>
+  // A late reply to the first attempt counts, even between a failure and the next retry.
+  const late = new ClientHarness([client], (_, attempt) =>
     attempt === 0 ? ok(115_000)() : { after: 1000, reply: refusal },
   );
   late.act(0, 0, act);
   expect(late.runUntil(1_000_000)).toMatchObject([{ outcome: 'ok', finishedAt: 115_000 }]);
 });
 
-test('who follows a writer reads what it wrote, so long after each answer, and only then', () => {
+test('a following client reads each acknowledged write’s key after the configured delay', () => {
   const workload = { ...CROWD, readShare: 0.3, blind: true, removeShare: 0.25 };
   const answer = ({ op }: Request) => ({
     after: 10_000,
@@ -233,8 +239,11 @@ test('who follows a writer reads what it wrote, so long after each answer, and o
     { ...CLIENT, workload },
     { ...CLIENT, follows: { client: 0, after: 7000 } },
   ];
-  const town = new Town(configs, answer as (request: Request) => { after: number; reply: Reply });
-  const records = town.runUntil(200_000_000);
+  const harness = new ClientHarness(
+    configs,
+    answer as (request: Request) => { after: number; reply: Reply },
+  );
+  const records = harness.runUntil(200_000_000);
   const writes = records.filter(({ op }) => op.f === 'write');
   const removed = writes.filter(({ op }) => op.f === 'write' && op.data === null);
   expect(removed.length / writes.length).toBeGreaterThan(0.15);
@@ -252,19 +261,19 @@ test('who follows a writer reads what it wrote, so long after each answer, and o
   );
 });
 
-test('a phone asks one thing at a time, and an act it drops still uses up its number', () => {
-  const town = new Town([CLIENT], ok(100_000));
+test('a busy client drops a new request, which still consumes an operation id', () => {
+  const harness = new ClientHarness([CLIENT], ok(100_000));
   const pay = { kind: 'change', key: 'wallet', change: { kind: 'pay', amount: 400 } };
-  town.act(5, 0, pay);
-  town.act(10, 0, { kind: 'check', key: 'wallet' });
-  town.act(200_000, 0, { kind: 'check', key: 'wallet' });
-  expect(town.runUntil(1_000_000)).toMatchObject([
+  harness.act(5, 0, pay);
+  harness.act(10, 0, { kind: 'check', key: 'wallet' });
+  harness.act(200_000, 0, { kind: 'check', key: 'wallet' });
+  expect(harness.runUntil(1_000_000)).toMatchObject([
     { id: operationId(0, 0), op: { f: 'update', change: { amount: 400 } }, place: 3 },
     { id: operationId(0, 2), op: { f: 'read' } },
   ]);
 });
 
-test('a client has at most one open operation, whatever is asked of it and answered', () => {
+test('a client has at most one open operation, under any requests and replies', () => {
   const outcomes = ['ok', 'declined', 'failed', 'unknown'] as const;
   const answers = fc.array(fc.record({ after: fc.nat(600_000), outcome: fc.nat(4) }), {
     minLength: 1,
@@ -273,16 +282,16 @@ test('a client has at most one open operation, whatever is asked of it and answe
   fc.assert(
     fc.property(answers, fc.array(fc.nat(5_000_000), { maxLength: 10 }), (list, acts) => {
       let turn = 0;
-      const town = new Town([{ ...CLIENT, retries: 2, workload: CROWD }], () => {
+      const harness = new ClientHarness([{ ...CLIENT, retries: 2, workload: CROWD }], () => {
         const { after, outcome } = list[turn++ % list.length]!;
         const known = outcomes[outcome];
         return known ? { after, reply: { outcome: known, answeredBy: [1] } } : null;
       });
-      for (const at of acts) town.act(at, 0, { kind: 'check', key: 'wallet' });
-      const records = town.runUntil(5_000_000);
+      for (const at of acts) harness.act(at, 0, { kind: 'check', key: 'wallet' });
+      const records = harness.runUntil(5_000_000);
       records.forEach((record, i) => {
         const next = records[i + 1];
-        expect(record.outcome === null).toBe(record.id === town.clients.openOperation(0));
+        expect(record.outcome === null).toBe(record.id === harness.clients.openOperation(0));
         if (record.outcome === null) return expect(next).toBeUndefined();
         expect(record.finishedAt).toBeLessThanOrEqual(record.deadline);
         if (!next) return undefined;
@@ -294,12 +303,12 @@ test('a client has at most one open operation, whatever is asked of it and answe
   );
 });
 
-test('a clone of the clients and its original go their own ways', () => {
-  const town = new Town([{ ...CLIENT, workload: CROWD }], ok(50_000));
-  town.runUntil(2_000_000);
-  const clone = town.clients.clone();
+test('cloned clients are unaffected as the original continues', () => {
+  const harness = new ClientHarness([{ ...CLIENT, workload: CROWD }], ok(50_000));
+  harness.runUntil(2_000_000);
+  const clone = harness.clients.clone();
   const before = clone.history.records;
-  const later = town.runUntil(4_000_000);
+  const later = harness.runUntil(4_000_000);
   expect(clone.history.records).toEqual(before);
   expect(later.length).toBeGreaterThan(before.length);
   expect(later.slice(0, before.length - 1)).toEqual(before.slice(0, -1));

@@ -1,13 +1,16 @@
-/** Answers that say how old they are, in hard weather: none is older than it says. */
+/** Under heavy faults, no read is staler than the age that its reply reports. */
 import { expect, test, vi } from 'vitest';
-import { ANYTHING } from '../../src/engine/swarm/profile.ts';
+import { DEFAULT_PROFILE } from '../../src/engine/swarm/profile.ts';
 import type { Profile } from '../../src/engine/swarm/profile.ts';
 import { trySeed } from '../../src/engine/swarm/swarm.ts';
 
-const mistake = vi.hoisted(() => ({ on: false }));
+const bug = vi.hoisted(() => ({ on: false }));
 vi.mock(import('../../src/engine/protocol/dynamo/hinted-handoff.ts'), async (original) => {
   const real = await original();
-  return { ...real, oweAll: (step) => (mistake.on ? undefined : real.oweAll(step)) };
+  return {
+    ...real,
+    resendAllAfterRestart: (step) => (bug.on ? undefined : real.resendAllAfterRestart(step)),
+  };
 });
 
 vi.setConfig({ testTimeout: 3_000_000 });
@@ -15,7 +18,7 @@ vi.setConfig({ testTimeout: 3_000_000 });
 const SEEDS = process.env['PROVE'] ? 1000 : 8;
 const PLACES = 4;
 const AGED: Profile = {
-  ...ANYTHING,
+  ...DEFAULT_PROFILE,
   modes: ['ap', 'tunable'],
   service: { read: 'ONE', write: 'ONE' },
   weather: { cut: 20, crash: 30, loss: 10 },
@@ -29,12 +32,12 @@ const broken = (): (string | undefined)[] =>
     .filter((caught) => caught !== null)
     .map(({ promise }) => promise);
 
-test(`${SEEDS} random runs keep all that they promise`, () => {
-  mistake.on = false;
+test(`${SEEDS} random runs with reported read ages violate no property`, () => {
+  bug.on = false;
   expect(broken()).toEqual([]);
 });
 
-test('a copy that was down and takes its debts for paid is found', () => {
-  mistake.on = true;
+test('detects a restarted replica that forgets its undelivered writes', () => {
+  bug.on = true;
   expect(broken()).toContain('no-older-than-told');
 });

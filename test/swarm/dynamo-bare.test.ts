@@ -1,6 +1,6 @@
 /**
- * Random cuts, loss, crashes and payments on bare replicas without a kernel; then everything heals
- * and every debt must be paid: all copies equal, no hint left. A failing seed replays exactly.
+ * Random partitions, loss, crashes and writes on Dynamo replicas without the kernel. After healing, all replicas
+ * must agree and no hints may remain. A failing seed replays exactly.
  */
 import { expect, test } from 'vitest';
 import { compareStamps } from '../../src/engine/causality/stamp.ts';
@@ -25,10 +25,10 @@ import type { Cluster, Joined } from '../trace/dynamo/cluster.ts';
 const SEEDS = Array.from({ length: 25 }, (_, index) => index + 1);
 const KEYS = ['wallet', 'savings', 'bonus'];
 const TURNS = 40;
-/** A limit for a hanging run only, generous on a loaded machine. */
-const PATIENCE_MS = 60_000;
+/** Only catches hangs; generous enough for a loaded machine. */
+const TIMEOUT_MS = 60_000;
 
-/** Stateful on purpose: one stream per seed is all a test needs. */
+/** A stateful PRNG; one stream per seed is enough here. */
 function dice(seed: number) {
   let state = seed;
   const below = (limit: number): number => {
@@ -53,8 +53,8 @@ function knobs({ oneOf, below }: Dice, replicas: number): Partial<DynamoConfig> 
   };
 }
 
-/** One turn of trouble: perhaps a new cut, a crash, a restart; a few operations; some time. */
-function trouble(nodes: Cluster, random: Dice, crashes: boolean): void {
+/** One round: a random partition and loss rate, maybe a crash or restart, a few operations, a wait. */
+function faultRound(nodes: Cluster, random: Dice, crashes: boolean): void {
   const replicas = nodes.states.length;
   const side = nodes.states.map(() => random.below(2));
   const loss = random.oneOf([0, 0, 10, 50]);
@@ -81,7 +81,7 @@ function heal(nodes: Cluster, duration: number): void {
   run(nodes, duration);
 }
 
-/** Keys of which two replicas hold different versions. */
+/** Returns the keys on which replicas disagree. */
 function differing(nodes: Cluster): string[] {
   const seen = new Map<string, Set<string>>();
   for (const state of nodes.states) {
@@ -96,13 +96,13 @@ function differing(nodes: Cluster): string[] {
 const hints = (nodes: Cluster): number =>
   nodes.states.reduce((sum, state) => sum + dynamo.facts(state!).hints, 0);
 
-/** The version of a key that replicas hold, once they agree; none if nobody wrote it. */
+/** Returns the distinct non-initial versions of `key` across replicas. */
 function survivors(nodes: Cluster, key: string): number[] {
   const ids = nodes.states.flatMap((state) => state!.store.get(key)?.value.id ?? []);
   return [...new Set(ids)].filter((id) => id !== INITIAL);
 }
 
-/** The greatest stamp that was ever applied anywhere: acknowledged or not, it must survive. */
+/** Returns the newest version ever applied on any replica. It must survive, acknowledged or not. */
 function newestOnDisk(nodes: Cluster, key: string): number[] {
   const newest = nodes.journals
     .flat()
@@ -112,12 +112,12 @@ function newestOnDisk(nodes: Cluster, key: string): number[] {
   return newest === undefined ? [] : [newest.value.id];
 }
 
-/** A run of one seed: trouble, heal. Returns the keys on which owners differ, and hints left. */
-function debts(seed: number, given: Partial<DynamoConfig>, crashes: boolean) {
+/** Runs one seed's faults, then heals. Returns the diverged keys and the number of hints left. */
+function runAndHeal(seed: number, given: Partial<DynamoConfig>, crashes: boolean) {
   const random = dice(seed);
   const replicas = 3 + random.below(3);
   const nodes = cluster(replicas, { ...knobs(random, replicas), ...given });
-  for (let turn = 0; turn < TURNS; turn += 1) trouble(nodes, random, crashes);
+  for (let turn = 0; turn < TURNS; turn += 1) faultRound(nodes, random, crashes);
   heal(nodes, 20 * SECOND);
   return { nodes, owed: { differing: differing(nodes), hints: hints(nodes) } };
 }
@@ -127,13 +127,13 @@ const NONE = { differing: [], hints: 0 };
 test.each([
   { means: 'anti-entropy and hints', given: {}, crashes: true },
   { means: 'anti-entropy alone', given: { hintedHandoff: false }, crashes: true },
-  // A crash forgets who had not acknowledged, so hints alone promise nothing after one.
+  // A crash loses track of unacknowledged writes, so hints alone guarantee nothing after one.
   { means: 'hints alone', given: { antiEntropyInterval: 0 }, crashes: false },
 ])(
-  'debts are paid after the heal by $means',
+  'replicas converge on the newest write after healing, using $means',
   ({ given, crashes }) => {
     for (const seed of SEEDS) {
-      const { nodes, owed } = debts(seed, given, crashes);
+      const { nodes, owed } = runAndHeal(seed, given, crashes);
       expect({ seed, owed }).toEqual({ seed, owed: NONE });
       for (const key of KEYS) {
         expect({ seed, key, ids: survivors(nodes, key) }).toEqual({
@@ -144,17 +144,17 @@ test.each([
       }
     }
   },
-  PATIENCE_MS,
+  TIMEOUT_MS,
 );
 
 test(
-  'the swarm finds a hint that is dropped before its owner has it',
+  'detects a hint that is dropped before its owner acknowledges it',
   () => {
     const owing = SEEDS.filter((seed) => {
       const given = { antiEntropyInterval: 0, bug: 'hint-dropped-before-ack' } as const;
-      return debts(seed, given, false).owed.differing.length > 0;
+      return runAndHeal(seed, given, false).owed.differing.length > 0;
     });
     expect(owing.length).toBeGreaterThan(0);
   },
-  PATIENCE_MS,
+  TIMEOUT_MS,
 );

@@ -1,6 +1,6 @@
 /**
- * Dynamo in the weather: random cuts, loss and crashes on the real kernel. After the repair its
- * debts are paid; while it lasts, who answers from its own copy never goes back in time.
+ * Dynamo under random cuts, loss and crashes on the real kernel: replicas converge after healing, and sticky
+ * clients never read backwards.
  */
 import { expect, test, vi } from 'vitest';
 import type { OperationRecord } from '../../src/engine/history/history.ts';
@@ -8,8 +8,8 @@ import { compareStamps } from '../../src/engine/causality/stamp.ts';
 import type { Stamp } from '../../src/engine/causality/stamp.ts';
 import type { DynamoRecord } from '../../src/engine/protocol/dynamo/types.ts';
 import type { Simulation } from '../../src/engine/scenario/simulation.ts';
-import { debts, weather } from './dynamo-weather.ts';
-import type { Knobs } from './dynamo-weather.ts';
+import { unconverged, runRandomDynamo } from './dynamo-random-run.ts';
+import type { Knobs } from './dynamo-random-run.ts';
 
 const SEEDS = process.env['PROVE'] ? 300 : 15;
 
@@ -21,30 +21,30 @@ test.each<{ means: string; knobs: Knobs }>([
   { means: 'hints and anti-entropy', knobs: { dynamo: {}, crashes: true } },
   {
     means: 'anti-entropy alone',
-    // Peers take turns, and loss costs whole rounds: four a second settle within the time left.
+    // Peers take turns and loss wastes whole rounds; four rounds a second converge in time.
     knobs: { dynamo: { hintedHandoff: false, antiEntropyInterval: 250_000 }, crashes: true },
   },
-  // A crash forgets who had not acknowledged, so hints alone promise nothing after one.
+  // A crash loses track of unacknowledged writes, so hints alone guarantee nothing after one.
   { means: 'hints alone', knobs: { dynamo: { antiEntropyInterval: 0 }, crashes: false } },
-])(`debts are paid by $means in ${SEEDS} random runs with cuts, loss and crashes`, ({ knobs }) => {
+])(`replicas converge using $means in ${SEEDS} random runs with faults`, ({ knobs }) => {
   const seen = { ok: 0, failed: 0, unknown: 0, lost: 0 };
   for (let seed = 1; seed <= SEEDS; seed += 1) {
-    const simulation = weather(seed, knobs);
-    expect({ seed, owed: debts(simulation) }).toEqual({ seed, owed: NONE });
+    const simulation = runRandomDynamo(seed, knobs);
+    expect({ seed, owed: unconverged(simulation) }).toEqual({ seed, owed: NONE });
     const { operations, lostWrites } = simulation.measures();
     seen.ok += operations.ok;
     seen.failed += operations.failed;
     seen.unknown += operations.unknown;
     seen.lost += lostWrites.length;
   }
-  // Enough happened, good and bad, for the paid debts to mean something.
+  // Guard against vacuous runs: require successes, failures and lost writes.
   expect(seen.ok).toBeGreaterThan(SEEDS * 50);
   expect(seen.failed).toBeGreaterThan(SEEDS);
   expect(seen.unknown).toBeGreaterThan(SEEDS);
   expect(seen.lost).toBeGreaterThan(SEEDS);
 });
 
-/** Stamp of every version that any replica ever applied. */
+/** Maps every version that any replica applied to its stamp. */
 function stampsOf(simulation: Simulation): Map<number, Stamp> {
   const stamps = new Map<number, Stamp>();
   for (const { journal } of simulation.replicas) {
@@ -55,16 +55,16 @@ function stampsOf(simulation: Simulation): Map<number, Stamp> {
   return stamps;
 }
 
-/** What a finished operation proves its client has met: what it read, or what it wrote. */
+/** Returns the version that an operation wrote or read, if known. */
 function metBy(record: OperationRecord): number | undefined {
   if (record.outcome !== 'ok') return record.seen?.id;
   return record.op.f === 'read' ? record.seen?.id : record.id;
 }
 
-test('clients of R = W = 1 with a live replica read their writes, and read monotonically', () => {
+test('sticky clients with R = W = 1 get read-your-writes and monotonic reads without crashes', () => {
   let reads = 0;
   for (let seed = 1; seed <= SEEDS; seed += 1) {
-    const simulation = weather(seed, { dynamo: { n: 5 }, crashes: false, level: 'ONE' });
+    const simulation = runRandomDynamo(seed, { dynamo: { n: 5 }, crashes: false, level: 'ONE' });
     const stamps = stampsOf(simulation);
     const newest = new Map<string, Stamp>();
     for (const record of simulation.history) {

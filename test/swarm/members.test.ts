@@ -1,6 +1,6 @@
-/** The promise about who decides, kept by Raft and broken by one that ignores its operator. */
+/** The swarm's membership property holds for Raft and fails if membership requests are ignored. */
 import { expect, test, vi } from 'vitest';
-import { ANYTHING } from '../../src/engine/swarm/profile.ts';
+import { DEFAULT_PROFILE } from '../../src/engine/swarm/profile.ts';
 import type { Profile } from '../../src/engine/swarm/profile.ts';
 import { trySeed } from '../../src/engine/swarm/swarm.ts';
 
@@ -18,19 +18,19 @@ vi.mock(import('../../src/engine/protocol/raft/membership.ts'), async (original)
 vi.setConfig({ testTimeout: 3_000_000 });
 
 const SEEDS = process.env['PROVE'] ? 1000 : 10;
-const PROFILE: Profile = { ...ANYTHING, modes: ['cp'], changes: 2_000_000 };
+const PROFILE: Profile = { ...DEFAULT_PROFILE, modes: ['cp'], changes: 2_000_000 };
 const broken = (weather: Profile['weather']): number[] =>
   Array.from({ length: SEEDS }, (_, i) => i + 1).filter((seed) =>
     trySeed(seed, { ...PROFILE, weather }, 'members-change'),
   );
 
-test('whom the operator names last decide in the end, and no change is left half done', () => {
+test('the last requested membership eventually takes effect, with no change left incomplete', () => {
   operator.ignored = false;
   expect(broken({})).toEqual([]);
   expect(broken({ crash: 0, pause: 0 })).toEqual([]);
 });
 
-test('a Raft that never changes who decides is found', () => {
+test('detects a Raft that ignores membership requests', () => {
   operator.ignored = true;
   expect(broken({ crash: 0, pause: 0 }).length).toBeGreaterThan(0);
 });

@@ -1,7 +1,7 @@
 /**
- * An adversary for Raft with no model of time or network at all: any message may be delivered next,
- * twice, or never; any timer may run out; disks lag; replicas crash. Raft must be safe under all of
- * it (only its progress depends on timing). Clients record a history as they would in a run.
+ * An asynchronous adversary for Raft: any message may be delivered next, twice or never, any timer may fire, disks
+ * lag and replicas crash. Raft must stay safe throughout; only liveness depends on timing. Clients record a
+ * history as in a normal run.
  */
 import { LinearizabilityChecker } from '../../src/engine/checker/linearizability.ts';
 import type { Violation } from '../../src/engine/checker/verdict.ts';
@@ -11,7 +11,7 @@ import type { Operation } from '../../src/engine/model.ts';
 import type { RaftBug } from '../../src/engine/protocol/raft/bugs.ts';
 import { Cluster } from '../trace/raft/cluster.ts';
 
-/** mulberry32: small, seeded, good enough to choose schedules. */
+/** Seeded PRNG (mulberry32). The result returns an integer in [0, below). */
 export function dice(seed: number): (below: number) => number {
   let state = seed >>> 0;
   return (below) => {
@@ -22,7 +22,7 @@ export function dice(seed: number): (below: number) => number {
   };
 }
 
-export interface Played {
+export interface AdversaryResult {
   readonly cluster: Cluster;
   readonly history: History;
   readonly violations: readonly Violation[];
@@ -35,8 +35,8 @@ interface Open {
   readonly attempts: number;
 }
 
-/** How eager the adversary is, drawn per seed, in per cent of its actions. */
-interface Mood {
+/** Fault rates in percent, drawn per seed. */
+interface FaultRates {
   readonly loss: number;
   readonly duplicates: number;
   readonly timeouts: number;
@@ -49,13 +49,13 @@ class Adversary {
   readonly checker = new LinearizabilityChecker();
   readonly violations: Violation[] = [];
   private readonly roll: (below: number) => number;
-  private readonly mood: Mood;
+  private readonly rates: FaultRates;
   private readonly size: number;
-  /** An operator keeps changing who decides. */
+  /** True if this schedule includes membership changes. */
   private readonly changes: boolean;
-  /** Then the network is often cut in two as well: nothing passes between these and the others. */
-  private aside: readonly number[] = [];
-  /** The open operation of each client, and how many attempts of it are not yet answered. */
+  /** Replicas partitioned from the rest. Used only in schedules with membership changes. */
+  private partitioned: readonly number[] = [];
+  /** Each client's open operation, with its number of unanswered attempts. */
   private readonly open: (Open | null)[] = Array.from({ length: CLIENTS }, () => null);
   private readonly ordinals: number[] = Array.from({ length: CLIENTS }, () => 0);
   private repliesRead = 0;
@@ -66,13 +66,13 @@ class Adversary {
     const settings = {
       preVote: this.roll(2) === 0,
       checkQuorum: this.roll(2) === 0,
-      // In every other schedule logs are shortened all the time.
+      // Every other schedule compacts the log frequently.
       ...(seed % 2 === 0 && { snapshotAfter: 1 + (seed % 16) }),
       ...(seed % 3 === 0 && { reads: 'follower' as const }),
       ...(seed % 8 === 3 && { membership: 'single-server' as const }),
     };
     this.changes = seed % 4 === 3;
-    this.mood = {
+    this.rates = {
       loss: this.roll(10),
       duplicates: this.roll(10),
       timeouts: 1 + this.roll(6),
@@ -93,12 +93,12 @@ class Adversary {
   play(actions: number): void {
     for (let i = 0; i < actions && this.violations.length === 0; i++) {
       this.cluster.now += this.roll(20_000);
-      this.act();
-      this.hearReplies();
+      this.step();
+      this.processReplies();
     }
   }
 
-  private act(): void {
+  private step(): void {
     if (this.changes && this.roll(20) === 0) {
       const sure = this.roll(this.size);
       const all = Array.from({ length: this.size }, (_, id) => id);
@@ -107,37 +107,37 @@ class Adversary {
       this.cluster.configure(some, hear);
     }
     if (this.changes && this.roll(40) === 0) {
-      this.aside = this.cluster.config.members.filter(() => this.roll(2) === 0);
+      this.partitioned = this.cluster.config.members.filter(() => this.roll(2) === 0);
     }
-    const { timeouts, faults } = this.mood;
+    const { timeouts, faults } = this.rates;
     const luck = this.roll(100);
-    if (luck < timeouts) this.runOut();
+    if (luck < timeouts) this.fireTimers();
     else if (luck < timeouts + faults) this.fault();
     else if (luck < timeouts + faults + 8) this.askOrGiveUp();
     else this.move();
   }
 
-  /** Messages move: mostly in order per pair, often not. */
+  /** Delivers, duplicates or drops a message: the oldest or a random one, with equal odds. */
   private move(): void {
     const { inFlight } = this.cluster;
     if (inFlight.length === 0) {
-      this.runOut();
+      this.fireTimers();
       return;
     }
     const at = this.roll(2) === 0 ? 0 : this.roll(inFlight.length);
     const { from, to, message } = inFlight[at]!;
     const luck = this.roll(100);
-    const { loss, duplicates } = this.mood;
-    // A forward is delivered at most once: refusals of forwards are definite.
+    const { loss, duplicates } = this.rates;
+    // Never duplicate a forward, because its refusal is treated as definite.
     const again = luck < duplicates && message.kind !== 'forward';
     if (!again) inFlight.splice(at, 1);
-    const apart = this.aside.includes(from) !== this.aside.includes(to);
+    const apart = this.partitioned.includes(from) !== this.partitioned.includes(to);
     if (this.cluster.seats[to]?.state && !apart && luck < 100 - loss)
       this.cluster.inject(from, to, message);
   }
 
-  /** Timers of one replica or of two: rivals for one term are where votes matter. */
-  private runOut(): void {
+  /** Fires a timer on one or two replicas; rival candidates in one term exercise voting. */
+  private fireTimers(): void {
     for (let rivals = 1 + this.roll(2); rivals > 0; rivals--) {
       const id = this.roll(this.size);
       const { state, timers } = this.cluster.seats[id]!;
@@ -158,7 +158,7 @@ class Adversary {
       else cluster.holdDisk(id);
     } else {
       cluster.crash(id);
-      // A quick restart meets the messages of the life before.
+      // An immediate restart receives messages sent before the crash.
       if (luck === 1) cluster.restart(id);
     }
   }
@@ -176,12 +176,12 @@ class Adversary {
     if (patience === 0) {
       this.close(client, { outcome: 'unknown', why: 'timed-out', answeredBy: [] });
     } else if (patience === 1 && up) {
-      // The same operation through another replica.
-      this.again(client, waiting, replica);
+      // Retry the operation, possibly through another replica.
+      this.retry(client, waiting, replica);
     }
   }
 
-  private again(client: number, { id, attempts }: Open, replica: number): void {
+  private retry(client: number, { id, attempts }: Open, replica: number): void {
     const { op } = this.history.operation(id)!;
     this.open[client] = { id, attempts: attempts + 1 };
     this.cluster.invoke(replica, op, client, ordinalOf(id));
@@ -195,7 +195,7 @@ class Adversary {
         ? { f: 'read', key }
         : { f: 'update', key, change: { kind: 'pay', amount } };
     const { now } = this.cluster;
-    // The invocation is on record before the request leaves.
+    // Record the invocation before sending the request.
     const id = operationId(client, ordinal);
     this.history.invoke({
       id,
@@ -219,7 +219,7 @@ class Adversary {
     this.history.complete(id, this.cluster.now, reply);
   }
 
-  private hearReplies(): void {
+  private processReplies(): void {
     const { replies } = this.cluster;
     for (; this.repliesRead < replies.length; this.repliesRead++) {
       const { id, reply } = replies[this.repliesRead]!;
@@ -230,18 +230,18 @@ class Adversary {
         this.close(client, reply);
         continue;
       }
-      // Refused for certain, but only this attempt: the operation failed once all its attempts have.
+      // Only this attempt failed. The operation fails once all of its attempts have.
       const left = { id, attempts: open.attempts - 1 };
       this.open[client] = left;
       const up = this.cluster.seats.findIndex(({ state }) => state !== null);
-      if (up >= 0 && this.roll(2) === 0) this.again(client, left, up);
+      if (up >= 0 && this.roll(2) === 0) this.retry(client, left, up);
       else if (left.attempts === 0) this.close(client, reply);
     }
   }
 }
 
-/** Plays one seed. Stops at the first contradiction of the history. */
-export function play(seed: number, actions: number, bug?: RaftBug): Played {
+/** Runs one seed's schedule, stopping at the first linearizability violation. */
+export function runAdversary(seed: number, actions: number, bug?: RaftBug): AdversaryResult {
   const adversary = new Adversary(seed, bug);
   adversary.play(actions);
   const { cluster, history, violations } = adversary;

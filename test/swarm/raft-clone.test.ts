@@ -1,12 +1,12 @@
-/** Keyframes rest on this: a replica and its clone live separate lives from the same past. */
+/** A Raft replica and its clone must be independent; keyframes depend on this. */
 import { expect, test } from 'vitest';
 import type { Input, Out } from '../../src/engine/model.ts';
 import { entriesFrom, termAt } from '../../src/engine/protocol/raft/log.ts';
 import type { RaftState, RaftTypes } from '../../src/engine/protocol/raft/state.ts';
-import { play } from './raft-adversary.ts';
+import { runAdversary } from './raft-adversary.ts';
 
-/** All a replica knows, without what its shared log array holds beyond its own end. */
-function knowledge(state: RaftState): unknown {
+/** Deep-copies a replica's state, omitting entries that the shared log array holds beyond its end. */
+function snapshotOf(state: RaftState): unknown {
   const { log, ...rest } = state;
   return structuredClone({ ...rest, first: log.first, log: entriesFrom(log, log.first) });
 }
@@ -64,25 +64,25 @@ function inputsFor(state: RaftState, now: number): Input<RaftTypes>[] {
   ];
 }
 
-test('what happens to a clone does not happen to the original, and the same inputs do the same', () => {
+test('a cloned Raft replica is independent of the original and reacts identically to the same inputs', () => {
   let compared = 0;
   for (let seed = 1; seed <= 40; seed++) {
-    const { cluster } = play(seed, 300);
+    const { cluster } = runAdversary(seed, 300);
     const { protocol, config, now } = cluster;
     for (const { state } of cluster.seats) {
       if (!state) continue;
-      const before = knowledge(state);
+      const before = snapshotOf(state);
       const clone = protocol.clone(state);
-      expect(knowledge(clone)).toEqual(before);
+      expect(snapshotOf(clone)).toEqual(before);
       const ofClone = recorder();
       const inputs = inputsFor(state, now);
       for (const input of inputs) protocol.step(clone, input, config, ofClone.out);
-      expect(knowledge(clone)).not.toEqual(before);
-      expect(knowledge(state)).toEqual(before);
+      expect(snapshotOf(clone)).not.toEqual(before);
+      expect(snapshotOf(state)).toEqual(before);
       const ofOriginal = recorder();
       for (const input of inputs) protocol.step(state, input, config, ofOriginal.out);
       expect(ofOriginal.effects).toEqual(ofClone.effects);
-      expect(knowledge(state)).toEqual(knowledge(clone));
+      expect(snapshotOf(state)).toEqual(snapshotOf(clone));
       compared++;
     }
   }

@@ -1,20 +1,20 @@
 /**
- * The opening's claims about Raft (beats `agree` and `refused`), over many seeds on the stage
- * `mumbai`: the island city is cut off, the south refuses for certain, the north decides.
+ * Checks the opening's claims about Raft (beats `agree` and `refused`) over many seeds of `mumbai`: with the
+ * island city partitioned, the south fails definitely and the north commits.
  */
 import { expect, test, vi } from 'vitest';
 import type { OperationRecord } from '../../src/engine/history/history.ts';
 import { createSimulation } from '../../src/engine/scenario/create.ts';
 import { MUMBAI_CUTS } from '../../src/engine/scenario/library/mumbai.ts';
 import type { Simulation } from '../../src/engine/scenario/simulation.ts';
-import type { Act } from '../../src/engine/scenario/types.ts';
+import type { ClientRequest } from '../../src/engine/scenario/types.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
 const SEEDS = Array.from({ length: 50 }, (_, i) => i + 1);
 const MS = 1000;
 const CUT_AT = 4000 * MS;
-/** The notice: one election timeout, and 1 ms for rounds named after their microsecond. */
+/** Step-down deadline: one election timeout, plus 1 ms because round ids are microsecond timestamps. */
 const NOTICED_AT = CUT_AT + 301 * MS;
 const SOUTH = [0, 1];
 const island = MUMBAI_CUTS.find(({ id }) => id === 'island-city')!.fibres;
@@ -38,8 +38,8 @@ function leaders(simulation: Simulation): number[] {
     .filter((slot) => simulation.facts(slot)?.role === 'leader');
 }
 
-/** Lets a phone act and runs on until its deadline has passed. */
-function act(simulation: Simulation, client: string, what: Act): OperationRecord {
+/** Invokes a client operation and runs past its deadline. */
+function invoke(simulation: Simulation, client: string, what: ClientRequest): OperationRecord {
   const at = simulation.now + 1;
   expect(simulation.intervene({ kind: 'invoke', at, client, act: what })).toBeNull();
   simulation.runUntil(at + 1100 * MS);
@@ -48,33 +48,33 @@ function act(simulation: Simulation, client: string, what: Act): OperationRecord
 
 const pay = (simulation: Simulation, client: string, amount: number): OperationRecord => {
   const { key = '' } = simulation.scenario.clients.find(({ id }) => id === client)!;
-  return act(simulation, client, { kind: 'change', key, change: { kind: 'pay', amount } });
+  return invoke(simulation, client, { kind: 'change', key, change: { kind: 'pay', amount } });
 };
 const check = (simulation: Simulation, client: string): OperationRecord => {
   const { key = '' } = simulation.scenario.clients.find(({ id }) => id === client)!;
-  return act(simulation, client, { kind: 'check', key });
+  return invoke(simulation, client, { kind: 'check', key });
 };
 
 test.each(SEEDS)(
-  'seed %i: everybody agrees, then the south refuses and the north decides',
+  'seed %i: replicas agree, then during the partition the south refuses and the north commits',
   (seed) => {
     const simulation = start(seed);
     const [leader = -1, ...others] = leaders(simulation);
     expect({ leader: leader >= 0, others }).toEqual({ leader: true, others: [] });
 
-    // agree
+    // Beat `agree`.
     const first = simulation.clone();
     expect(pay(first, 'asha', 100)).toMatchObject({ outcome: 'ok', data: 500 });
     expect(check(first, 'ravi')).toMatchObject({ outcome: 'ok', seen: { data: 500 } });
     expect(first.measures().agree).toBe(true);
 
-    // The cut: a leader in the south leaves office within one election timeout.
+    // After the cut, a southern leader steps down within one election timeout.
     const cutting = { kind: 'cut', at: CUT_AT, fibres: island } as const;
     expect(simulation.intervene(cutting)).toBeNull();
     simulation.runUntil(NOTICED_AT);
     expect(leaders(simulation).filter((slot) => SOUTH.includes(slot))).toEqual([]);
 
-    // refused: the question goes to four, one answers, three die at the cut.
+    // Beat `refused`: of four pre-vote probes, one is answered and three are dropped at the cut.
     simulation.runUntil(CUT_AT + 2000 * MS);
     const refused = pay(simulation, 'asha', 400);
     expect(refused).toMatchObject({

@@ -1,13 +1,13 @@
 /**
- * Raft in the weather: random clusters with cuts, loss and crashes on the real kernel. The five
- * invariants hold at every step, the history is linearizable, and after the repair it decides again.
+ * Raft under random cuts, loss and crashes on the real kernel: the five invariants hold at every step, the history
+ * is linearizable, and the cluster recovers after healing.
  */
 import { expect, test, vi } from 'vitest';
 import type { RaftState } from '../../src/engine/protocol/raft/state.ts';
-import { REPAIRED_AT, weather } from './raft-weather.ts';
+import { REPAIRED_AT, runRandomRaft } from './raft-random-run.ts';
 
 const SEEDS = process.env['PROVE'] ? 1000 : 50;
-/** Elections after the repair are over by then. */
+/** Elections after the heal have finished by this time. */
 const RECOVERED_AT = REPAIRED_AT + 2_000_000;
 
 vi.setConfig({ testTimeout: 600_000 });
@@ -15,7 +15,7 @@ vi.setConfig({ testTimeout: 600_000 });
 test(`Raft is safe and recovers in ${SEEDS} random runs with cuts, loss and crashes`, () => {
   const seen = { steps: 0, ok: 0, failed: 0, unknown: 0 };
   for (let seed = 1; seed <= SEEDS; seed++) {
-    const { kernel, clients, invariants, violations } = weather(seed);
+    const { kernel, clients, invariants, violations } = runRandomRaft(seed);
     const { broken } = invariants;
     expect({ seed, broken, violations }).toEqual({ seed, broken: [], violations: [] });
 
@@ -36,7 +36,7 @@ test(`Raft is safe and recovers in ${SEEDS} random runs with cuts, loss and cras
       if (outcome === 'ok' || outcome === 'failed' || outcome === 'unknown') seen[outcome]++;
     }
   }
-  // Enough happened, good and bad, for the silence of the checkers to mean something.
+  // Guard against vacuous runs: require successes, failures and unknown outcomes.
   expect(seen.steps).toBeGreaterThan(SEEDS * 1000);
   expect(seen.ok).toBeGreaterThan(SEEDS * 50);
   expect(seen.failed).toBeGreaterThan(SEEDS);

@@ -1,15 +1,20 @@
-/** The swarm itself: real protocols keep what they promise, and each mistake is found by its promise. */
+/** Tests the swarm: correct protocols satisfy their properties, and each injected bug violates its own. */
 import { expect, test, vi } from 'vitest';
-import type { DynamoWritten } from '../../src/engine/index.ts';
+import type { DynamoScenarioSettings } from '../../src/engine/index.ts';
 import { createSimulation } from '../../src/engine/scenario/create.ts';
 import { parseRun, scenarioProblems } from '../../src/engine/scenario/schema.ts';
-import type { Level, Scenario } from '../../src/engine/scenario/types.ts';
+import type { ConsistencyLevelName, Scenario } from '../../src/engine/scenario/types.ts';
 import { BUGS } from '../../src/engine/swarm/bugs.ts';
 import { drawRun } from '../../src/engine/swarm/draw.ts';
-import { PAYING } from '../../src/engine/swarm/raft/payment-mistakes.ts';
-import { ANYTHING } from '../../src/engine/swarm/profile.ts';
-import { PROMISES, promisesOf } from '../../src/engine/swarm/promises.ts';
-import { breachOf, judge, shrunk, trySeed } from '../../src/engine/swarm/swarm.ts';
+import { PAYMENT_PROFILE } from '../../src/engine/swarm/raft/payment-bugs.ts';
+import { DEFAULT_PROFILE } from '../../src/engine/swarm/profile.ts';
+import { SWARM_PROPERTIES, applicableProperties } from '../../src/engine/swarm/properties.ts';
+import {
+  locateViolation,
+  firstViolatedProperty,
+  shrinkFailure,
+  trySeed,
+} from '../../src/engine/swarm/swarm.ts';
 
 vi.setConfig({ testTimeout: 3_000_000 });
 
@@ -17,10 +22,15 @@ const PROVE = Boolean(process.env['PROVE']);
 const SEEDS = PROVE ? 2000 : 25;
 const MERGED = PROVE ? 1000 : 8;
 const PAID = PROVE ? 1000 : 5;
-/** Data that merges, where no majority decides. */
-const MERGING = { ...ANYTHING, modes: ['ap', 'tunable'], merging: true, switches: 0 } as const;
-/** Seeds that a mistake may need; the ones that need few are looked for in every test run. */
-const PATIENCE = PROVE ? 1000 : 10;
+/** Profile with CRDT values, in the Dynamo modes only. */
+const MERGING = {
+  ...DEFAULT_PROFILE,
+  modes: ['ap', 'tunable'],
+  merging: true,
+  switches: 0,
+} as const;
+/** Maximum seeds to try per bug. Without PROVE, only the QUICK bugs are searched for. */
+const MAX_SEEDS = PROVE ? 1000 : 10;
 const QUICK = [
   'read-without-read-index',
   'no-dedupe',
@@ -44,47 +54,52 @@ const QUICK = [
   'successor-asks-nobody',
 ];
 
-// Every day `npm test` has as many, drawn anew for each commit.
-test.runIf(PROVE)(`${SEEDS} random runs keep all they promise`, () => {
+// PROVE only: `npm test` already does random runs, with new seeds for each commit.
+test.runIf(PROVE)(`${SEEDS} random runs violate no property`, () => {
   for (let seed = 1; seed <= SEEDS; seed++) {
-    const caught = trySeed(seed, ANYTHING);
+    const caught = trySeed(seed, DEFAULT_PROFILE);
     expect([seed, caught?.promise]).toEqual([seed, undefined]);
   }
 });
 
-test(`${MERGED} random runs with lists, pages and numbers that merge keep all they promise`, () => {
+test(`${MERGED} random runs with CRDT lists, texts and counters violate no property`, () => {
   for (let seed = 1; seed <= MERGED; seed++) {
     expect([seed, trySeed(seed, MERGING)?.promise]).toEqual([seed, undefined]);
   }
 });
 
-test(`${PAID} random runs with payments between banks make no rupee, lose none, and leave none Pending`, () => {
+test(`${PAID} random runs with interbank payments conserve money and leave no payment pending`, () => {
   for (let seed = 1; seed <= PAID; seed++) {
-    expect([seed, trySeed(seed, PAYING)?.promise]).toEqual([seed, undefined]);
+    expect([seed, trySeed(seed, PAYMENT_PROFILE)?.promise]).toEqual([seed, undefined]);
   }
 });
 
-test('what is drawn is a run like any other, and every promise is given by some', () => {
+test('generated runs are valid and deterministic, and together cover every property', () => {
   const given = new Set<string>();
   for (let seed = 1; seed <= 1000; seed++) {
-    const profile = seed % 10 === 0 ? MERGING : seed % 10 === 5 ? PAYING : ANYTHING;
+    const profile = seed % 10 === 0 ? MERGING : seed % 10 === 5 ? PAYMENT_PROFILE : DEFAULT_PROFILE;
     const run = drawRun(seed, profile);
     expect(parseRun(run).ok).toBe(true);
     expect(scenarioProblems(run.scenario)).toEqual([]);
     expect(drawRun(seed, profile)).toEqual(run);
-    for (const { name } of promisesOf(run.scenario).promises) given.add(name);
+    for (const { name } of applicableProperties(run.scenario).promises) given.add(name);
   }
-  // Ages are never drawn, so that seeds keep their runs.
-  const aged = drawRun(1, { ...ANYTHING, modes: ['ap'], places: 3, dynamo: { n: 3, age: true } });
-  for (const { name } of promisesOf(aged.scenario).promises) given.add(name);
-  expect([...given].toSorted()).toEqual(PROMISES.map(({ name }) => name).toSorted());
+  // The generator never enables read ages, so that existing seeds keep their runs.
+  const aged = drawRun(1, {
+    ...DEFAULT_PROFILE,
+    modes: ['ap'],
+    places: 3,
+    dynamo: { n: 3, age: true },
+  });
+  for (const { name } of applicableProperties(aged.scenario).promises) given.add(name);
+  expect([...given].toSorted()).toEqual(SWARM_PROPERTIES.map(({ name }) => name).toSorted());
 });
 
-test('fresh reads are promised where quorums of those who keep a key meet, in every region', () => {
-  // Strict, with right clocks and nobody who asks twice: the levels decide.
-  const kept = (dynamo: DynamoWritten, level: Level): boolean => {
+test('the fresh-reads property applies only when read and write quorums overlap across all regions', () => {
+  // With strict quorums, correct clocks and no retries, only the consistency levels matter.
+  const applies = (dynamo: DynamoScenarioSettings, level: ConsistencyLevelName): boolean => {
     const { scenario } = drawRun(1, {
-      ...ANYTHING,
+      ...DEFAULT_PROFILE,
       modes: ['tunable'],
       clocks: false,
       switches: 0,
@@ -97,51 +112,53 @@ test('fresh reads are promised where quorums of those who keep a key meet, in ev
       services: { main: { ...main, read: level, write: level, dynamo } },
       timeline: [],
     };
-    return promisesOf(system).promises.some(({ name }) => name === 'quorum-reads-are-fresh');
+    return applicableProperties(system).promises.some(
+      ({ name }) => name === 'quorum-reads-are-fresh',
+    );
   };
-  expect(kept({ perRegion: 1 }, 'QUORUM')).toBe(true);
-  expect(kept({ perRegion: 1 }, 'LOCAL_QUORUM')).toBe(false);
-  expect(kept({ perRegion: 1 }, 'ONE')).toBe(false);
-  expect(kept({ n: 1 }, 'ONE')).toBe(true);
+  expect(applies({ perRegion: 1 }, 'QUORUM')).toBe(true);
+  expect(applies({ perRegion: 1 }, 'LOCAL_QUORUM')).toBe(false);
+  expect(applies({ perRegion: 1 }, 'ONE')).toBe(false);
+  expect(applies({ n: 1 }, 'ONE')).toBe(true);
 });
 
 const SOUGHT = BUGS.filter(({ name }) => PROVE || QUICK.includes(name));
 
 test.each(SOUGHT.map((bug) => [bug.name, bug] as const))(
-  '%s is found',
+  'the injected bug %s is found',
   (_, { profile, promise }) => {
     let seed = 1;
     let caught = trySeed(seed, profile, promise);
-    while (!caught && seed < PATIENCE) caught = trySeed(++seed, profile, promise);
+    while (!caught && seed < MAX_SEEDS) caught = trySeed(++seed, profile, promise);
     expect(caught?.promise).toBe(promise);
   },
 );
 
-test('the fewest faults break the same promise by then, and none of them can be spared', () => {
+test('shrinking leaves a minimal set of faults that violates the same property in time', () => {
   const { profile } = BUGS.find(({ name }) => name === 'majority-of-reachable')!;
   let seed = 1;
   let caught = trySeed(seed, profile);
   while (!caught && seed < 50) caught = trySeed(++seed, profile);
   if (!caught) throw new Error('nothing was found to shrink');
-  const { at: until } = breachOf(caught);
-  const { scenario, ...run } = shrunk(caught);
+  const { at: until } = locateViolation(caught);
+  const { scenario, ...run } = shrinkFailure(caught);
   const { timeline } = scenario;
   const repairedAt = timeline.at(-1)!.at;
   const faults = timeline.filter(({ at }) => at < repairedAt);
   expect(faults.length).toBeLessThan(caught.run.scenario.timeline.length);
-  expect(judge({ ...run, scenario }, caught.promise, until)).not.toBeNull();
+  expect(firstViolatedProperty({ ...run, scenario }, caught.promise, until)).not.toBeNull();
   for (const spared of faults) {
     const fewer = { ...scenario, timeline: timeline.filter((fault) => fault !== spared) };
-    expect(judge({ ...run, scenario: fewer }, caught.promise, until)).toBeNull();
+    expect(firstViolatedProperty({ ...run, scenario: fewer }, caught.promise, until)).toBeNull();
   }
 });
 
-test('a payment taken twice is shown by the copy that holds too little', () => {
+test('the evidence of a duplicated payment names a replica whose balance is too low', () => {
   const { profile, promise } = BUGS.find(({ name }) => name === 'no-dedupe')!;
   let seed = 1;
   let caught = trySeed(seed, profile, promise);
   while (!caught && seed < 50) caught = trySeed(++seed, profile, promise);
-  const { evidence, at } = breachOf(caught!);
+  const { evidence, at } = locateViolation(caught!);
   if (evidence?.kind !== 'taken-twice') throw new Error('nothing was taken twice');
   const { host, key, held, right } = evidence;
   expect(held).toBeLessThan(right);

@@ -1,9 +1,9 @@
-/** A service whose mode is switched again and again keeps what its last mode promises. */
+/** After repeated mode switches, a service still meets the guarantees of its last mode. */
 import { expect, test, vi } from 'vitest';
-import { ANYTHING } from '../../src/engine/swarm/profile.ts';
+import { DEFAULT_PROFILE } from '../../src/engine/swarm/profile.ts';
 import { trySeed } from '../../src/engine/swarm/swarm.ts';
 
-const mistake = vi.hoisted(() => ({ on: false }));
+const injectedBug = vi.hoisted(() => ({ on: false }));
 vi.mock(import('../../src/engine/protocol/raft/merging.ts'), async (original) => {
   const real = await original();
   return {
@@ -14,7 +14,7 @@ vi.mock(import('../../src/engine/protocol/raft/merging.ts'), async (original) =>
         ...merging,
         apply(state, request, index, term) {
           const reply = merging.apply(state, request, index, term);
-          if (!mistake.on || !real.isMerge(request) || request.merge === 'open') return reply;
+          if (!injectedBug.on || !real.isMerge(request) || request.merge === 'open') return reply;
           for (const { key, value } of request.merge.versions) {
             const op = { f: 'write', key, data: value.data } as const;
             machine.apply(state.inner as never, { ...request, id: value.id, op }, index, term);
@@ -30,15 +30,15 @@ vi.setConfig({ testTimeout: 3_000_000 });
 
 const SEEDS = process.env['PROVE'] ? 2000 : 40;
 const ALL = Array.from({ length: SEEDS }, (_, i) => i);
-const brokenIn = (i: number): string | undefined =>
-  trySeed(i + 1, { ...ANYTHING, switches: 1 + (i % 3) })?.promise;
+const violatedProperty = (i: number): string | undefined =>
+  trySeed(i + 1, { ...DEFAULT_PROFILE, switches: 1 + (i % 3) })?.promise;
 
-test(`${SEEDS} random runs keep all that they promise after a switch`, () => {
-  mistake.on = false;
-  expect(ALL.flatMap((i) => brokenIn(i) ?? [])).toEqual([]);
+test(`${SEEDS} random runs with mode switches violate no property`, () => {
+  injectedBug.on = false;
+  expect(ALL.flatMap((i) => violatedProperty(i) ?? [])).toEqual([]);
 });
 
-test('a copy that came back and put its old balance over the new one is found', () => {
-  mistake.on = true;
-  expect(ALL.some((i) => brokenIn(i) === 'linearizable')).toBe(true);
+test('detects a rejoining replica that overwrites a newer balance with its old one', () => {
+  injectedBug.on = true;
+  expect(ALL.some((i) => violatedProperty(i) === 'linearizable')).toBe(true);
 });

@@ -1,26 +1,26 @@
 /**
- * Hands that drop, hold and double single messages break no promise; and what is done twice because a message
- * came twice is found, though no client ever asks again.
+ * Dropping, delaying or duplicating single messages violates no property. Duplicated messages expose deduplication
+ * bugs even though no client retries.
  */
 import { expect, test, vi } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import { CALM } from '../../src/engine/swarm/bug.ts';
 import { drawRun } from '../../src/engine/swarm/draw.ts';
-import { ANYTHING } from '../../src/engine/swarm/profile.ts';
+import { DEFAULT_PROFILE } from '../../src/engine/swarm/profile.ts';
 import type { Profile } from '../../src/engine/swarm/profile.ts';
 import { trySeed } from '../../src/engine/swarm/swarm.ts';
 
 vi.setConfig({ testTimeout: 3_000_000 });
 
 const SEEDS = process.env['PROVE'] ? 2000 : 6;
-const TOUCHED: Profile = { ...ANYTHING, touches: 200 };
+const MESSAGE_FAULTS: Profile = { ...DEFAULT_PROFILE, touches: 200 };
 
-test(`${SEEDS} random runs with 200 such hands each keep all they promise`, () => {
-  const caught = Array.from({ length: SEEDS }, (_, i) => trySeed(i + 1, TOUCHED));
+test(`${SEEDS} random runs with 200 single-message faults each violate no property`, () => {
+  const caught = Array.from({ length: SEEDS }, (_, i) => trySeed(i + 1, MESSAGE_FAULTS));
   expect(caught.flatMap((one) => (one ? [[one.seed, one.promise]] : []))).toEqual([]);
-  const simulation = createSimulation(drawRun(1, TOUCHED));
+  const simulation = createSimulation(drawRun(1, MESSAGE_FAULTS));
   simulation.runUntil(45_000_000);
-  // Many name what this run never sends; the others did something.
+  // Many faults target messages that this run never sends; the rest must take effect.
   expect(simulation.faults.messages?.inVain.length).toBeLessThan(170);
 });
 
@@ -32,10 +32,10 @@ test.each([
     { modes: ['ap', 'tunable'], dynamo: { bug: 'retry-without-dedupe' } },
   ],
 ] as const)(
-  '%s is found by a message that comes twice, and by nothing else',
+  'without client retries, the bug %s is detected only with single-message faults',
   (_, promise, knobs) => {
     const profile: Profile = {
-      ...ANYTHING,
+      ...DEFAULT_PROFILE,
       ...knobs,
       weather: CALM,
       retries: 0,

@@ -1,4 +1,4 @@
-/** Golden interaction traces: `vitest -u` rewrites them, and the diff is reviewed. */
+/** Golden traces. Run `vitest -u` to rewrite them, then review the diff. */
 import { readFileSync, readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { DYNAMO_NOTES } from '../../src/engine/protocol/dynamo/notes.ts';
@@ -7,12 +7,12 @@ import { play } from './dynamo/play.ts';
 const FOLDER = new URL('./dynamo/', import.meta.url);
 const TRACES = readdirSync(FOLDER).filter((name) => name.endsWith('.txt'));
 
-test.each(TRACES)('%s is what the replicas do', async (name) => {
+test.each(TRACES)('Dynamo replicas reproduce the golden trace %s', async (name) => {
   const { text } = play(readFileSync(new URL(name, FOLDER), 'utf8'));
   await expect(text).toMatchFileSnapshot(new URL(name, FOLDER).pathname);
 });
 
-test('every kind of note is seen in a trace', () => {
+test('every kind of Dynamo note appears in a golden trace', () => {
   const seen = TRACES.flatMap((name) => [
     ...play(readFileSync(new URL(name, FOLDER), 'utf8')).notes,
   ]);

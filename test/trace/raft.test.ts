@@ -1,7 +1,6 @@
 /**
- * Golden interaction traces: each file in raft/ is prose (#), a command a line, and after ---- the
- * transcript. The runner performs the commands, renders the whole file anew and compares;
- * `vitest -u` rewrites.
+ * Golden traces. Each file in raft/ has prose (#), one command per line, and a transcript after `----`. The test
+ * re-executes the commands and compares the result; `vitest -u` rewrites the files.
  */
 import { readFileSync, readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -15,7 +14,7 @@ import { Cluster } from './raft/cluster.ts';
 const folder = new URL('./raft/', import.meta.url);
 const files = readdirSync(folder).filter((file) => file.endsWith('.txt'));
 
-/** "pay 400", "read", "write 7", "cas c0:1 7" on register x. */
+/** Parses "pay 400", "read", "write 7" or "cas 0 7" as an operation on register x. */
 function parseOperation([f = '', a, b]: readonly string[]): Operation {
   const key = 'x';
   switch (f) {
@@ -60,12 +59,15 @@ function create(options: readonly string[]): Cluster {
   });
 }
 
-/** What a replica has of register x when Raft takes over: written at the time `data`. */
+/** A replica's version of register x from before the switch to Raft. `data` is also its timestamp. */
 function versionOf(data: number, replica: ReplicaId): HeldVersion[] {
   return [{ key: 'x', value: { id: operationId(replica, data), data }, stamp: [data, replica] }];
 }
 
-/** Says what each replica has: role, term, log as term per entry (3: = from entry 3 on), committed, applied value. */
+/**
+ * One line per replica: role, term, vote, the term of each log entry ("3:" means the log starts at index 3),
+ * commit index and applied value.
+ */
 function describe(cluster: Cluster): string[] {
   return cluster.seats.map(({ state }, id) => {
     if (!state) return `n${id} down`;
@@ -88,7 +90,7 @@ function perform(cluster: Cluster, command: string): void {
       return undefined;
     }
     case 'elect':
-      // Set-up: how an election looks is in election.txt.
+      // Setup only, so the transcript is discarded. election.txt covers elections.
       cluster.elect(Number(first));
       cluster.transcript.length = 0;
       return undefined;
@@ -143,12 +145,12 @@ function render(source: string): string {
   return sections.join('\n');
 }
 
-test.each(files)('the trace %s is as recorded', async (file) => {
+test.each(files)('Raft replicas reproduce the golden trace %s', async (file) => {
   const path = new URL(file, folder);
   await expect(render(readFileSync(path, 'utf8'))).toMatchFileSnapshot(path.pathname);
 });
 
-test('every note Raft can make has been seen in a trace', () => {
+test('every kind of Raft note appears in a golden trace', () => {
   const text = files.map((file) => readFileSync(new URL(file, folder), 'utf8')).join('\n');
   const unseen = RAFT_NOTES.filter((note) => !new RegExp(`^ {2}# ${note}\\b`, 'm').test(text));
   expect(unseen).toEqual([]);

@@ -1,14 +1,13 @@
 /**
- * Drawn runs of every mode, with settings, faults and switches of the rule, come out as they always did: events,
- * what clients saw, and every measure. `vitest -u` rewrites the list (with PROVE=1, all of it); a change that
- * is meant raises ENGINE_REVISION.
+ * Pins the events, client history and measures of random runs that cover all modes, faults and mode switches.
+ * `PROVE=1 vitest -u` rewrites the list. An intended change must raise ENGINE_REVISION.
  */
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import { drawRun } from '../../src/engine/swarm/draw.ts';
-import { ANYTHING } from '../../src/engine/swarm/profile.ts';
+import { DEFAULT_PROFILE } from '../../src/engine/swarm/profile.ts';
 
 const FILE = new URL('same-runs.txt', import.meta.url);
 const ALL = 300;
@@ -16,18 +15,18 @@ const DAILY = 30;
 const UNTIL = 45_000_000;
 
 function digestOf(seed: number): string {
-  const simulation = createSimulation(drawRun(seed, ANYTHING));
-  // Half of the way by one, the rest by its clone: as a seek or a fork does it.
+  const simulation = createSimulation(drawRun(seed, DEFAULT_PROFILE));
+  // Runs the second half on a clone, as seeking or branching does.
   simulation.runUntil(UNTIL / 2);
   const clone = simulation.clone();
   clone.runUntil(UNTIL);
-  // The charts' series follow from the history, which is in the digest; test/engine/series recounts them.
+  // Omits the chart series: they derive from the hashed history, and test/engine/series checks them.
   const measures = { ...clone.measures(), periods: undefined, seconds: undefined };
-  const told = JSON.stringify([clone.traceHash(), clone.history, measures]);
-  return createHash('sha256').update(told).digest('hex').slice(0, 16);
+  const serialized = JSON.stringify([clone.traceHash(), clone.history, measures]);
+  return createHash('sha256').update(serialized).digest('hex').slice(0, 16);
 }
 
-test('drawn runs are what they were', async () => {
+test('seeded random runs match their recorded digests', async () => {
   const isWhole = process.env['PROVE'] !== undefined;
   const seeds = Array.from({ length: isWhole ? ALL : DAILY }, (_, i) => i + 1);
   const lines = seeds.map((seed) => `${seed} ${digestOf(seed)}`);

@@ -1,10 +1,9 @@
-/** All logs over one window: what each cell says, read off the logs alone. */
 import { expect, test } from 'vitest';
-import type { RaftInside } from '../../src/engine/index.ts';
+import type { RaftInspection } from '../../src/engine/index.ts';
 import { alignedLogs, firstColumn, lastColumn } from '../../src/ui/protocols/raft/aligned-logs.ts';
 
-/** A log of these terms from index 0 on. */
-function log(terms: readonly number[], commitIndex: number, from = 0): RaftInside {
+/** A follower whose log entries have the given terms, starting at index `from`. */
+function log(terms: readonly number[], commitIndex: number, from = 0): RaftInspection {
   return {
     protocol: 'raft',
     operations: [],
@@ -21,8 +20,8 @@ function log(terms: readonly number[], commitIndex: number, from = 0): RaftInsid
   };
 }
 
-test('committed, uncommitted, conflicting and missing', () => {
-  // The old leader of term 1 appended entry 3 alone; term 2 has another one there.
+test('classifies each log cell as committed, uncommitted, conflicting or missing', () => {
+  // The leader of term 1 appended entry 3 without replicating it; term 2 has a different entry 3.
   const logs = [log([0, 1, 1, 1], 2), log([0, 1, 1, 2, 2], 3), log([0, 1, 1], 2), null];
   const rows = alignedLogs(logs, 1, 4).map((row) => row?.map(({ state }) => state) ?? null);
   expect(rows).toEqual([
@@ -33,7 +32,7 @@ test('committed, uncommitted, conflicting and missing', () => {
   ]);
 });
 
-test('one window for all: it ends with the longest log and begins where every log is still shown', () => {
+test('the shared log window starts where all logs are available and ends with the longest log', () => {
   const logs = [log([3, 3, 3], 10, 8), log([3, 3], 9, 8), null];
   expect([firstColumn(logs), lastColumn(logs)]).toEqual([8, 10]);
   expect(alignedLogs(logs, 8, 10)[1]?.map(({ entry }) => entry?.index ?? null)).toEqual([

@@ -1,11 +1,11 @@
-/** "Answered?" counts each operation on the side, and at the place, where its phone was when it asked. */
+/** The "Answered?" table attributes each operation to the client's location at invocation time. */
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Intervention } from '../../src/engine/index.ts';
 import { merging } from '../../src/engine/systems/merging/scenario.ts';
-import { answeredRows } from '../../src/ui/told/counts.ts';
+import { answeredRows } from '../../src/ui/text/counts.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
-import { en } from '../../src/words/en.ts';
+import { en } from '../../src/i18n/en.ts';
 import { ISLAND, pay, runOf } from '../engine/runs.ts';
 
 const SECOND = 1_000_000;
@@ -29,14 +29,14 @@ function rowsOf(interventions: Intervention[]): [string, number, number][] {
   );
 }
 
-test('under a cut: the side it was on when it asked', () => {
+test('during a partition, counts operations on the side where they were invoked', () => {
   expect(rowsOf([CUT, ...ROAMING])).toEqual([
     ['South', 0, 2],
     ['North', 2, 2],
   ]);
 });
 
-test('a phone that was carried elsewhere and has not asked there yet: its place, not its home', () => {
+test('lists a moved client’s current site even before it sends a request there', () => {
   const carried = { kind: 'move', at: 2 * SECOND, client: 'asha', host: 'vashi' } as const;
   expect(rowsOf([carried])).toEqual([
     ['Vashi', 0, 0],
@@ -49,7 +49,7 @@ test('a phone that was carried elsewhere and has not asked there yet: its place,
   ]);
 });
 
-test('with everything joined: the place it was at, which need not be anybody’s home', () => {
+test('without a partition, counts operations at the site where they were invoked', () => {
   expect(rowsOf(ROAMING)).toEqual([
     ['Churchgate', 2, 2],
     ['Andheri', 0, 0],
@@ -57,7 +57,7 @@ test('with everything joined: the place it was at, which need not be anybody’s
   ]);
 });
 
-test('cities that are cut apart: the sides by name, and who has no copy is with the one they ask', () => {
+test('names partitioned cities, and counts a client without a local replica on the side it queries', () => {
   const apart = merging.cuts[0]!.fibres;
   const looks = (client: string): Intervention => ({
     kind: 'invoke',

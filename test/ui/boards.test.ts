@@ -1,14 +1,13 @@
-/** A board on the map says what people who look at it are told: the time, how old it is, or to wait. */
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import { SYSTEMS } from '../../src/engine/systems/deprecated.ts';
-import { NOTHING_SAVED } from '../../src/store/files/saved.ts';
+import { NOTHING_SAVED } from '../../src/store/persistence/saved.ts';
 import { initialState } from '../../src/store/run/initial.ts';
-import { shownText } from '../../src/ui/base/shown-text.ts';
+import { displayValueText } from '../../src/ui/base/value-text.ts';
 import { mapModel } from '../../src/ui/page/map/map-model.ts';
-import { wordsAbout } from '../../src/words/kept/page/index.ts';
-import { LANGUAGES, loadWords } from '../../src/words/load.ts';
-import type { WordsLanguage } from '../../src/words/load.ts';
+import { wordsAbout } from '../../src/i18n/datatypes/page/index.ts';
+import { LANGUAGE_CHOICES, loadWords } from '../../src/i18n/load.ts';
+import type { Language } from '../../src/i18n/load.ts';
 import { takePicture } from '../../src/worker/run/picture.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
 import { runOf } from '../engine/runs.ts';
@@ -16,8 +15,8 @@ import { runOf } from '../engine/runs.ts';
 const TRAINS = SYSTEMS.find(({ scenario }) => scenario.name === 'trains')!;
 const SECOND = 1_000_000;
 
-/** Signs by place, some seconds into a run whose north is cut off from 20 to 40 s. */
-async function signsAt(name: string, seconds: number, language: WordsLanguage = 'en') {
+/** The map's value labels by site, `seconds` into a run whose north is partitioned from 20 to 40 s. */
+async function signsAt(name: string, seconds: number, language: Language = 'en') {
   const run = runOf(TRAINS.runs[name]!);
   const simulation = createSimulation(run);
   simulation.runUntil(seconds * SECOND);
@@ -30,33 +29,36 @@ async function signsAt(name: string, seconds: number, language: WordsLanguage = 
   return Object.fromEntries(signs.map((sign) => [sign.host, sign]));
 }
 
-test.each(LANGUAGES)('$name: cut off from most others a board asks to wait', async ({ id }) => {
-  const { borivali, andheri, dadar } = await signsAt('cut-cp', 30, id);
-  const wait = { en: 'Wait', 'hi-Latn': 'Rukiye', hi: 'रुकिए' }[id];
-  for (const sign of [borivali!, andheri!]) {
-    expect(sign).toMatchObject({ value: wait, stale: false });
-    expect(sign.label).toContain(wait);
-  }
-  expect(dadar!.value).toMatch(/^\d+\s(min|मिनट)$/);
-  const repaired = await signsAt('cut-cp', 42, id);
-  expect(repaired['borivali']!.value).toBe(repaired['dadar']!.value);
-});
+test.each(LANGUAGE_CHOICES)(
+  '$name: a CP departure board on the minority side shows “Wait” until the partition heals',
+  async ({ id }) => {
+    const { borivali, andheri, dadar } = await signsAt('cut-cp', 30, id);
+    const wait = { en: 'Wait', 'hi-Latn': 'Rukiye', hi: 'रुकिए' }[id];
+    for (const sign of [borivali!, andheri!]) {
+      expect(sign).toMatchObject({ value: wait, stale: false });
+      expect(sign.label).toContain(wait);
+    }
+    expect(dadar!.value).toMatch(/^\d+\s(min|मिनट)$/);
+    const repaired = await signsAt('cut-cp', 42, id);
+    expect(repaired['borivali']!.value).toBe(repaired['dadar']!.value);
+  },
+);
 
-test('a board that guesses shows its guess, and says how old it is where answers do', async () => {
+test('a partitioned departure board shows its stale value, with its age if the mode reports one', async () => {
   const guess = await signsAt('cut-ap', 30);
   expect(guess['borivali']).toMatchObject({ value: expect.stringMatching(/min$/), stale: true });
   expect(guess['borivali']).not.toHaveProperty('age');
   const old = await signsAt('cut-dark', 27);
   expect(old['borivali']!.age).toMatch(/^[67]\ss ago$/);
   expect(old['borivali']!.label).toContain(old['borivali']!.age);
-  // Ten seconds after the cut what it knows is too old.
+  // More than 10 s into the partition, the value is too old to show.
   const dark = await signsAt('cut-dark', 32);
   expect(dark['borivali']!.value).toBe('Wait');
 });
 
-test.each(LANGUAGES)('$name: a phone says that no platform was announced yet', async ({ id }) => {
+test.each(LANGUAGE_CHOICES)('$name: platform 0 is shown as “not yet”', async ({ id }) => {
   const words = await wordsAbout(await loadWords(id), id, 'platform');
   const none = { en: 'not yet', 'hi-Latn': 'abhi nahi', hi: 'अभी नहीं' }[id];
-  expect(shownText(words, null, 0)).toBe(none);
-  expect(shownText(words, null, 4)).toBe('PF\u00a04');
+  expect(displayValueText(words, null, 0)).toBe(none);
+  expect(displayValueText(words, null, 4)).toBe('PF\u00a04');
 });

@@ -1,15 +1,15 @@
-/** The letters: on the rule's buttons, and what they mean beside what the run shows of each. */
+/** The mode buttons and the "What is CAP?" dialog. */
 import { fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it, vi } from 'vitest';
 import type { Intervention } from '../../src/engine/index.ts';
-import { en as says } from '../../src/words/cap/en.ts';
-import { openHouse } from './house.tsx';
-import type { House } from './house.tsx';
+import { en as says } from '../../src/i18n/cap/en.ts';
+import { renderApp } from './render-app.tsx';
+import type { RenderedApp } from './render-app.tsx';
 import { ISLAND, ms, pay, runOf } from './runs.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
-/** A chunk is on its way; how long that takes on a busy machine says nothing. */
+/** Generous timeout, because lazy chunks load slowly on a busy machine. */
 const SOON = { timeout: 60_000 };
 
 const crisis: readonly Intervention[] = [
@@ -18,12 +18,12 @@ const crisis: readonly Intervention[] = [
   pay(ms(2700), 'ravi', 300),
 ];
 
-/** Plays these hands until all of them are answered, and rests there. */
-async function played(mode: 'cp' | 'ap', hands = crisis): Promise<House> {
-  const house = await openHouse({ free: true });
+/** Plays the interventions for 4 s, by which time all have replies, then pauses. */
+async function played(mode: 'cp' | 'ap', interventions = crisis): Promise<RenderedApp> {
+  const house = await renderApp({ free: true });
   const { actions } = house.theatre.app;
-  actions.openFile(JSON.stringify(runOf({ mode, interventions: [...hands] })));
-  house.until(({ run }) => run.interventions.length === hands.length);
+  actions.openFile(JSON.stringify(runOf({ mode, interventions: [...interventions] })));
+  house.until(({ run }) => run.interventions.length === interventions.length);
   actions.setSpeed(1);
   actions.play(true);
   house.until(({ slice }) => slice.time > ms(4000));
@@ -37,13 +37,13 @@ async function openCard(): Promise<HTMLElement> {
   return screen.findByRole('dialog', { name: says.title }, SOON);
 }
 
-/** What the card says of the run, by the letter's word. */
-const shownOf = (card: HTMLElement, term: string): string | undefined =>
+/** The dialog's verdict on the current run for `term`, such as "Consistency". */
+const verdictFor = (card: HTMLElement, term: string): string | undefined =>
   [...within(card).getByText(term).closest('div')!.querySelectorAll('dd')].at(-1)?.textContent;
 
-describe('the letters', () => {
-  it('name the modes, each before its gloss', async () => {
-    await openHouse({ free: true });
+describe('the CAP explanation', () => {
+  it('labels each mode button with its name and then a short description', async () => {
+    await renderApp({ free: true });
     const modes = within(screen.getByRole('group', { name: /^Mode/ })).getAllByRole('radio');
     expect(modes.map((one) => one.closest('label')?.textContent)).toEqual([
       'CP Refuse rather than be wrong',
@@ -52,22 +52,22 @@ describe('the letters', () => {
     ]);
   });
 
-  it('are explained one tap from the rule, before anybody did anything', async () => {
-    await openHouse({ free: true });
+  it('opens from the mode selector and shows empty verdicts before any request', async () => {
+    await renderApp({ free: true });
     const card = await openCard();
-    expect(shownOf(card, 'Consistency')).toBe('This run: no answers yet.');
-    expect(shownOf(card, 'Availability')).toBe('This run: no requests yet.');
-    expect(shownOf(card, 'Partition tolerance')).toBe('This run: no partition now.');
+    expect(verdictFor(card, 'Consistency')).toBe('This run: no answers yet.');
+    expect(verdictFor(card, 'Availability')).toBe('This run: no requests yet.');
+    expect(verdictFor(card, 'Partition tolerance')).toBe('This run: no partition now.');
   });
 
-  it('show what the run gave up: an answer under one rule, the one story under the other', async () => {
+  it('reports lost availability under CP and lost consistency under AP', async () => {
     const house = await played('cp');
     const { answered, closed } = house.state().slice.formal.total;
     expect([answered, closed]).toEqual([1, 2]);
     const card = await openCard();
-    expect(shownOf(card, 'Consistency')).toBe('This run: yes, the one answer is consistent.');
-    expect(shownOf(card, 'Availability')).toBe('This run: no, 1 of 2 requests got no answer.');
-    expect(shownOf(card, 'Partition tolerance')).toMatch(
+    expect(verdictFor(card, 'Consistency')).toBe('This run: yes, the one answer is consistent.');
+    expect(verdictFor(card, 'Availability')).toBe('This run: no, 1 of 2 requests got no answer.');
+    expect(verdictFor(card, 'Partition tolerance')).toMatch(
       /partitioned into (South and North|North and South)\.$/,
     );
     fireEvent.click(within(card).getByRole('button', { name: /1 of 2 requests/ }));
@@ -78,39 +78,39 @@ describe('the letters', () => {
     house.until(({ mode, slice }) => mode === 'ap' && slice.violations.length > 0);
     house.settle();
     const after = await openCard();
-    expect(shownOf(after, 'Consistency')).toBe('This run: no, 1 violation in 2 answers.');
-    expect(shownOf(after, 'Availability')).toBe('This run: yes, 2 requests, each answered.');
+    expect(verdictFor(after, 'Consistency')).toBe('This run: no, 1 violation in 2 answers.');
+    expect(verdictFor(after, 'Availability')).toBe('This run: yes, 2 requests, each answered.');
   });
 });
 
-describe('choosing a rule', () => {
-  const told = (house: House): number =>
+describe('changing the mode', () => {
+  const replayNoticeCount = (house: RenderedApp): number =>
     screen.queryAllByText(house.words.free.replaying, { ignore: '.caption *' }).length;
 
-  it('says on the spot that the same acts were played again, until somebody acts anew', async () => {
+  it('shows a replay notice until the user’s next intervention', async () => {
     const house = await played('cp');
-    expect(told(house)).toBe(0);
+    expect(replayNoticeCount(house)).toBe(0);
     fireEvent.click(screen.getByRole('radio', { name: /^AP/ }));
     house.until(({ mode, replaying }) => mode === 'ap' && replaying === null);
     house.settle();
-    expect(told(house)).toBeGreaterThan(0);
+    expect(replayNoticeCount(house)).toBeGreaterThan(0);
     house.theatre.app.actions.check('asha');
     house.until(({ run }) => run.interventions.length > crisis.length);
     house.settle();
-    expect(told(house)).toBe(0);
+    expect(replayNoticeCount(house)).toBe(0);
   });
 
-  it('says nothing of it where nothing had been done', async () => {
+  it('shows no replay notice if there were no interventions', async () => {
     const fresh = await played('cp', []);
     fireEvent.click(screen.getByRole('radio', { name: /^AP/ }));
     fresh.until(({ mode, replaying }) => mode === 'ap' && replaying === null);
     fresh.settle();
-    expect(told(fresh)).toBe(0);
+    expect(replayNoticeCount(fresh)).toBe(0);
   });
 });
 
-describe('where somebody wants to know why', () => {
-  it('a payment that left before the lost leader was noticed is pending, and says so at a tap', async () => {
+describe('“See why” on a phone', () => {
+  it('explains that a payment sent before the leader loss was detected is pending', async () => {
     const cut: Intervention = { kind: 'cut', at: ms(1600), fibres: ISLAND };
     const house = await played('cp', [cut, pay(ms(1605), 'asha', 400)]);
     expect(house.state().slice.operations.at(-1)).toMatchObject({ outcome: 'unknown' });
@@ -124,7 +124,7 @@ describe('where somebody wants to know why', () => {
     );
   });
 
-  it('a later one fails, and says how many copies could be asked', async () => {
+  it('explains a failed payment by the number of reachable replicas', async () => {
     await played('cp');
     const phone = screen.getByRole('region', { name: /^Asha’s phone/ });
     fireEvent.click(within(phone).getByRole('button', { name: 'Failed: See why' }));

@@ -1,4 +1,4 @@
-/** What the caption and the plates on the map say of the sides of a cut, for systems that people bring. */
+/** How the caption and the map's side labels describe a partition in custom topologies. */
 import { describe, expect, test } from 'vitest';
 import type { Scenario } from '../../src/engine/index.ts';
 import { india } from '../../src/engine/scenario/library/india.ts';
@@ -6,27 +6,27 @@ import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { createSimulation } from '../../src/engine/scenario/create.ts';
 import type { State } from '../../src/store/state/state.ts';
 import { initialState } from '../../src/store/run/initial.ts';
-import { NOTHING_SAVED } from '../../src/store/files/saved.ts';
-import { captionText } from '../../src/ui/told/caption-text.ts';
+import { NOTHING_SAVED } from '../../src/store/persistence/saved.ts';
+import { captionText } from '../../src/ui/text/caption-text.ts';
 import { liveText } from '../../src/ui/page/live/live.tsx';
 import { countryAtlasOf } from '../../src/ui/map/country-atlas.ts';
 import { citySigns } from '../../src/ui/map/city-signs.ts';
 import { mapModel } from '../../src/ui/page/map/map-model.ts';
 import { atlasOf } from '../../src/ui/map/scenario-atlas.ts';
-import { joinedChips, unreachable } from '../../src/ui/map/stage-model.ts';
-import { insidePolygon } from '../../src/view/geometry.ts';
-import { layOut } from '../../src/view/layout.ts';
-import { textWidth } from '../../src/view/text-width.ts';
-import { washesOf } from '../../src/view/wash.ts';
-import { en } from '../../src/words/en.ts';
-import { hiLatn } from '../../src/words/hi-latn.ts';
-import { hi } from '../../src/words/hi.ts';
+import { joinedChips, unreachable } from '../../src/ui/map/map-selectors.ts';
+import { insidePolygon } from '../../src/render/geometry.ts';
+import { layOut } from '../../src/render/layout.ts';
+import { textWidth } from '../../src/render/text-width.ts';
+import { washesOf } from '../../src/render/wash.ts';
+import { en } from '../../src/i18n/en.ts';
+import { hiLatn } from '../../src/i18n/hi-latn.ts';
+import { hi } from '../../src/i18n/hi.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
 import { runOf } from '../engine/runs.ts';
 
 type Place = readonly [id: string, lon: number, lat: number, region?: string];
 
-/** Two machines at every place, the places joined in a ring in this order. */
+/** A scenario with two hosts per site, and the sites linked in a ring in the given order. */
 function ring(places: readonly Place[], changes: Partial<Scenario> = {}): Scenario {
   const hosts = places.flatMap(([site]) => ['x', 'y'].map((unit) => ({ id: site + unit, site })));
   const [client] = mumbai.clients;
@@ -47,7 +47,7 @@ function ring(places: readonly Place[], changes: Partial<Scenario> = {}): Scenar
   };
 }
 
-/** The page in free play, a moment after these cables were cut. */
+/** The free-play state and caption just after cutting `fibres` and crashing `crashed`. */
 function pageOf(scenario: Scenario, fibres: readonly string[], crashed: readonly string[] = []) {
   const run = runOf({
     scenario,
@@ -73,8 +73,8 @@ const CITIES: readonly Place[] = [
   ['bengaluru', 77.59, 12.97],
 ];
 
-describe('sides are told by city', () => {
-  test('one city off, and two that are off by themselves', () => {
+describe('naming the sides of a partition', () => {
+  test('names one or two isolated cities in the caption', () => {
     const five = ring(CITIES);
     expect(pageOf(five, ['mumbai-delhi', 'delhi-kolkata']).says).toBe(
       'Network partition: Delhi is cut off. Delhi has no majority and must refuse.',
@@ -85,7 +85,7 @@ describe('sides are told by city', () => {
     );
   });
 
-  test('a region in place of its sites, where all of it is on one side', () => {
+  test('uses a region’s name if all of its sites are on the same side', () => {
     const regions = ['west', 'north', 'east', 'south', 'south'];
     const scenario = ring(CITIES.map(([id, lon, lat], i) => [id, lon, lat, regions[i]!]));
     const names = (fibres: string[]) =>
@@ -102,7 +102,7 @@ describe('sides are told by city', () => {
 });
 
 test.each([en, hiLatn, hi])(
-  'in the opening a plate has room for the widest thing that a side can do',
+  'during the opening, a side label reserves enough width for its longest statement',
   (words) => {
     const { state } = pageOf(mumbai, mumbai.cuts[0]!.fibres);
     for (const { room } of mapModel(words, { ...state, beat: 'parted' }, [], false).chips) {
@@ -113,7 +113,7 @@ test.each([en, hiLatn, hi])(
   },
 );
 
-test('a machine without a copy says so, and its city tells what the others hold', () => {
+test('labels a host without a replica “no replica” and ignores it in its city’s summary', () => {
   const { state } = pageOf(india, []);
   const keepers = ['mumbai-2', 'mumbai-3', 'delhi-1', 'delhi-2'];
   const replicas = india.services['main']!.hosts.map((_, i) => ({
@@ -129,7 +129,7 @@ test('a machine without a copy says so, and its city tells what the others hold'
   expect(signs.slice(0, 3).map(({ label }) => label)).toEqual([
     'Mumbai 1: no replica',
     'Mumbai 2: ₹600, stale',
-    // It had one: somebody removed the wallet.
+    // This host has a replica, but the wallet was deleted.
     'Mumbai 3: —, stale',
   ]);
   const cities = {
@@ -144,14 +144,14 @@ test('a machine without a copy says so, and its city tells what the others hold'
   ]);
 });
 
-test('a machine that joins another at its place has a name of its own', () => {
+test('a second host at a site is labelled with its own id', () => {
   const hosts = [...mumbai.hosts, { id: 'night-shift', site: 'andheri' }];
   const { state } = pageOf({ ...mumbai, hosts }, []);
   const names = mapModel(en, state, [], false).signs.map(({ name }) => name);
   expect(names.slice(3)).toEqual(['Andheri', 'Vashi', 'night-shift']);
 });
 
-test('a place without a copy is cut off, though every copy reaches every other', () => {
+test('the caption reports an isolated site without replicas although all replicas are connected', () => {
   const { state, says } = pageOf(india, ['indore-mumbai']);
   expect(says).toBe('Indore is cut off. Whoever is there reaches no replica.');
   expect(liveText(en, state)).toBe(says);
@@ -161,7 +161,7 @@ test('a place without a copy is cut off, though every copy reaches every other',
   expect(pageOf(india, ['mumbai-delhi']).says).toContain('the long way round');
 });
 
-describe('who votes decides', () => {
+describe('majorities count only voters', () => {
   const voters = (members: string[]): Scenario =>
     ring(CITIES, {
       services: {
@@ -169,7 +169,7 @@ describe('who votes decides', () => {
       },
     });
 
-  test('the smaller side goes on if it has most of the votes', () => {
+  test('the smaller side stays available if it has a majority of the voters', () => {
     const scenario = voters(['delhix', 'delhiy', 'mumbaix']);
     const { state, says } = pageOf(scenario, ['mumbai-delhi', 'delhi-kolkata']);
     expect(says).toMatch(
@@ -183,7 +183,7 @@ describe('who votes decides', () => {
     ]);
   });
 
-  test('who is out of action matters only with a vote', () => {
+  test('the caption counts only crashed replicas that are voters', () => {
     const scenario = voters(['delhix', 'delhiy', 'mumbaix']);
     expect(pageOf(scenario, [], ['chennaix', 'chennaiy']).says).toMatch(
       /: 3 of 3 replicas with a vote work\.$/,
@@ -194,14 +194,14 @@ describe('who votes decides', () => {
   });
 });
 
-describe('the land is shared out between the sides', () => {
+describe('shading the map by partition side', () => {
   const SIZE = { width: 704, height: 660 };
   const METRO: readonly Place[] = [
     ['worli', 72.8169, 19.0096],
     ['bkc', 72.8687, 19.066],
     ['thane', 72.97, 19.21],
   ];
-  /** Machines in racks: each a place of its own beside the city's, which has none. */
+  /** Hosts sit in rack sites next to each city's site, which has no hosts itself. */
   const racks: Scenario = {
     ...ring(CITIES.slice(0, 3)),
     sites: CITIES.slice(0, 3).flatMap(([id, lon, lat]) => [
@@ -223,7 +223,7 @@ describe('the land is shared out between the sides', () => {
     ['cities', ring(CITIES), countryAtlasOf, ['mumbai-delhi', 'delhi-kolkata']],
     ['racks', inRacks, countryAtlasOf, ['mumbai-delhi', 'delhi-kolkata']],
     ['places of one city', ring(METRO), atlasOf, ['worli-bkc', 'thane-worli']],
-  ])('%s', (_, scenario, drawn, fibres) => {
+  ])('puts every host in its own side’s area: %s', (_, scenario, drawn, fibres) => {
     const atlas = drawn(scenario);
     const { state } = pageOf(scenario, fibres);
     const model = mapModel(en, state, [], false, atlas);
@@ -239,13 +239,12 @@ describe('the land is shared out between the sides', () => {
     const cutAt = new Map(fibres.map((fibre) => [fibre, 500]));
     const { areas } = washesOf(layout, chips, cutAt);
     expect(new Set(areas.map(({ pattern }) => pattern)).size).toBe(2);
-    // Every place lies in the colour of its own side.
     for (const [node, at] of Object.entries(layout.nodes)) {
       const here = areas.filter(({ area }) => !area || area.some((one) => insidePolygon(at, one)));
       const side = chips.find(({ hosts }) => hosts.includes(node));
       expect(here.map(({ pattern }) => pattern)).toContain(side?.pattern);
     }
-    // Machines of one place reach each other, whatever is cut elsewhere.
+    // Hosts at the same site stay connected whichever links are cut.
     const [first, second] = scenario.hosts;
     expect(unreachable(layout, first!.id, new Set(fibres)).has(second!.id)).toBe(false);
   });

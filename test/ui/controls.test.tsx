@@ -4,15 +4,15 @@ import userEvent from '@testing-library/user-event';
 import { expect, it, vi } from 'vitest';
 import type { Run } from '../../src/engine/index.ts';
 import { builtInSystem } from '../../src/engine/internal.ts';
-import { openHouse } from './house.tsx';
-import type { House } from './house.tsx';
+import { renderApp } from './render-app.tsx';
+import type { RenderedApp } from './render-app.tsx';
 
 vi.setConfig({ testTimeout: 120_000 });
 const SOON = { timeout: 15_000 };
 const SECOND = 1_000_000;
 
-async function openSystem(name: string, stage: Run['scenario'] = name): Promise<House> {
-  const house = await openHouse({ free: true });
+async function openSystem(name: string, stage: Run['scenario'] = name): Promise<RenderedApp> {
+  const house = await renderApp({ free: true });
   const { actions } = house.theatre.app;
   actions.openStage(stage);
   house.until(({ scenario, replaying }) => scenario.name === name && replaying === null);
@@ -23,7 +23,7 @@ async function openSystem(name: string, stage: Run['scenario'] = name): Promise<
 }
 
 /** Plays on for so many seconds, and pauses. */
-function advance(house: House, seconds: number): void {
+function advance(house: RenderedApp, seconds: number): void {
   const { actions } = house.theatre.app;
   const end = house.state().playhead + seconds * SECOND;
   actions.setSpeed(seconds > 5 ? 10 : 1);
@@ -34,7 +34,7 @@ function advance(house: House, seconds: number): void {
 }
 
 /** Lets the workers answer until the assertions hold. */
-const eventually = (house: House, check: () => void) =>
+const eventually = (house: RenderedApp, check: () => void) =>
   waitFor(() => {
     house.settle();
     check();
@@ -55,7 +55,7 @@ const rowsOf = (name: string): string[] =>
     .map(({ textContent }) => textContent);
 
 /** Cuts the north off, and pays ₹200 in the south and ₹150 in the north from a wallet of ₹300. */
-function payOnBothSides(house: House): void {
+function payOnBothSides(house: RenderedApp): void {
   advance(house, 1);
   press('1');
   advance(house, 2);

@@ -1,17 +1,16 @@
-/** The traffic control, and the panel on service time and overload. */
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { expect, it, vi } from 'vitest';
-import { count } from '../../src/words/format.ts';
-import { openHouse } from './house.tsx';
+import { count } from '../../src/i18n/format.ts';
+import { renderApp } from './render-app.tsx';
 import { runOf } from './runs.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
-/** A chunk is on its way; how long that takes on a busy machine says nothing. */
+/** Generous timeout, because lazy chunks load slowly on a busy machine. */
 const SOON = { timeout: 60_000 };
 
-it('counts the requests refused for overload, and opens all of them', async () => {
-  const house = await openHouse({ free: true });
+it('the overload panel counts the requests refused for overload and lists them on click', async () => {
+  const house = await renderApp({ free: true });
   const { actions } = house.theatre.app;
   const settings = [
     { path: 'crowd.size', value: 200 },
@@ -37,8 +36,8 @@ it('counts the requests refused for overload, and opens all of them', async () =
   await screen.findByRole('dialog', { name: 'Service time and overload' }, SOON);
 });
 
-it('sets traffic from the bar, and shows the level before its replay has come', async () => {
-  const house = await openHouse({ free: true, traffic: true });
+it('the traffic control shows the chosen level at once, before the replay finishes', async () => {
+  const house = await renderApp({ free: true, traffic: true });
   const levels = within(screen.getByRole('radiogroup', { name: 'Traffic' }));
   expect(levels.getByRole('radio', { name: 'Light' })).toBeChecked();
   for (const [name, size] of [

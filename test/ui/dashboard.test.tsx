@@ -1,15 +1,15 @@
-/** The dashboard: its figures are those of `simulate --json`, and its dashed lines the other mode's own run. */
+/** Dashboard figures must match `simulate --json`, and dashed lines must match the other mode's run. */
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, test, vi } from 'vitest';
-import type { Report } from '../../src/cli/report.ts';
+import type { RunReport } from '../../src/cli/report.ts';
 import { simulate } from '../../src/cli/simulate.ts';
 import { builtIn, createSimulation } from '../../src/engine/index.ts';
 import type { Intervention, Mode, Run } from '../../src/engine/index.ts';
-import { availabilityText } from '../../src/ui/told/figures.ts';
-import { exactSeconds } from '../../src/words/format.ts';
+import { availabilityText } from '../../src/ui/text/figures.ts';
+import { exactSeconds } from '../../src/i18n/format.ts';
 import { measureMetrics } from '../../src/worker/run/metrics.ts';
-import { openHouse } from './house.tsx';
-import type { House } from './house.tsx';
+import { renderApp } from './render-app.tsx';
+import type { RenderedApp } from './render-app.tsx';
 import { ISLAND, ms, pay, runOf } from './runs.ts';
 
 const TRAFFIC = [{ path: 'crowd.size', value: 12 }];
@@ -27,8 +27,8 @@ const cut = (fibres: readonly string[]): Intervention => ({
   fibres: [...fibres],
 });
 
-/** Until the other mode has come to the playhead too. */
-function rest(house: House): void {
+/** Waits until both the current run and the other mode's run reach the playhead. */
+function waitForPlayhead(house: RenderedApp): void {
   house.until(
     ({ replaying, rewinding, slice, playhead, otherMode }) =>
       replaying === null &&
@@ -39,22 +39,22 @@ function rest(house: House): void {
   house.settle();
 }
 
-async function pausedAt(until: number, run: Partial<Run>): Promise<House> {
-  const house = await openHouse({ free: true, device: { hardwareConcurrency: 2 } });
+async function pausedAt(until: number, run: Partial<Run>): Promise<RenderedApp> {
+  const house = await renderApp({ free: true, device: { hardwareConcurrency: 2 } });
   const { actions } = house.theatre.app;
   act(() => {
     actions.showRun(runOf({ settings: TRAFFIC, ...run }), ms(until));
     actions.play(false);
   });
-  rest(house);
+  waitForPlayhead(house);
   return house;
 }
 
-async function simulated(house: House, ...options: string[]): Promise<Report> {
+async function simulated(house: RenderedApp, ...options: string[]): Promise<RunReport> {
   const { fragment } = house.theatre.app.actions.link({});
   const until = `${exactSeconds(house.state().playhead)}s`;
   const printed = await simulate([`#${fragment}`, '--json', '--until', until, ...options]);
-  return JSON.parse(typeof printed === 'string' ? printed : printed.text) as Report;
+  return JSON.parse(typeof printed === 'string' ? printed : printed.text) as RunReport;
 }
 
 const row = (name: string): HTMLElement => screen.getByRole('region', { name });
@@ -71,23 +71,23 @@ const SOLID = ':not([data-style="other"])';
 const percent = (share: number | null): string => `${Math.round(share! * 100)} %`;
 const millis = (value: number | null): string =>
   `${value! < 9.95 ? Math.round(value! * 10) / 10 : Math.round(value!)} ms`;
-/** In the dashboard's order: the smaller side first. */
-const sidesIn = ({ availability: { bySide } }: Report) =>
+/** Availability by side, in the dashboard's order (smaller side first). */
+const sidesIn = ({ availability: { bySide } }: RunReport) =>
   Object.keys(NAMES).flatMap((id) => (id in bySide ? [[id, bySide[id]!] as const] : []));
 const counted = (n: number, name: string): string => `${n} ${name}${n === 1 ? '' : 's'}`;
-const verdictOf = ({ consistency }: Report): string =>
+const verdictOf = ({ consistency }: RunReport): string =>
   consistency.linearizable === 'ok' ? 'Linearizable' : counted(consistency.violations, 'violation');
 
 describe.each([
   ['mumbai', ISLAND],
   ['india', DELHI],
-])('in a partition of %s', (scenario, fibres) => {
+])('the dashboard during a partition of %s', (scenario, fibres) => {
   test.each([
     ['cp', 'ap'],
     ['ap', 'cp'],
     ['tunable', 'cp'],
   ] as [Mode, Mode][])(
-    'under %s every figure equals simulate --json, and the dashed lines the run under %s',
+    'under %s, figures match simulate --json and dashed lines match the run under %s',
     async (mode, other) => {
       const house = await pausedAt(7321, { scenario, mode, interventions: [cut(fibres)] });
       const report = await simulated(house);
@@ -120,7 +120,7 @@ describe.each([
       const alone = createSimulation({ ...run, mode: other });
       alone.runUntil(playhead);
       expect(otherMode).toEqual({ mode: other, metrics: measureMetrics(alone) });
-      // Between CP and AP both modes stay on the charts, and so their scales stay.
+      // Switching between CP and AP keeps the same two series on the charts, so the scales do not change.
       const charts =
         mode === 'tunable' ? ['Availability'] : ['Availability', 'Consistency', 'Latency'];
       const dashed = charts.map((chart) => lines(chart, DASHED));
@@ -128,13 +128,13 @@ describe.each([
       expect(dashed).not.toEqual(charts.map((chart) => lines(chart, SOLID)));
       fireEvent.click(screen.getByRole('radio', { name: new RegExp(`^${name}`) }));
       house.until((state) => state.mode === other);
-      rest(house);
+      waitForPlayhead(house);
       expect(charts.map((chart) => lines(chart, SOLID))).toEqual(dashed);
     },
   );
 });
 
-test('after a repair it counts anew, and a total does not hide a place that is down', async () => {
+test('after a repair, availability restarts its count and lists an unavailable site separately', async () => {
   const interventions: Intervention[] = [
     cut(ISLAND),
     { kind: 'heal', at: ms(4000), fibres: ISLAND },
@@ -152,7 +152,7 @@ test('after a repair it counts anew, and a total does not hide a place that is d
   ]);
 });
 
-test('the grade follows a crash at once, while the figure is of the whole run', async () => {
+test('the availability status reflects a crash at once, while the percentage covers the whole run', async () => {
   const interventions = ['bkc', 'andheri', 'vashi'].map((host): Intervention => ({
     kind: 'crash',
     at: ms(20_000),
@@ -164,7 +164,7 @@ test('the grade follows a crash at once, while the figure is of the whole run', 
   expect(figures('Availability')[0]).toBe(`${percent(overall)} All clients unavailable now`);
 });
 
-test('latency says so when no write succeeds any more', async () => {
+test('the latency row notes when writes no longer succeed', async () => {
   const settings = [
     ...TRAFFIC,
     { path: 'services.main.read', value: 1 },
@@ -175,8 +175,8 @@ test('latency says so when no write succeeds any more', async () => {
   expect(figures('Availability')[0]).toMatch(/South degraded$/);
 });
 
-test('a replay is drawn with the scenario that it is of', async () => {
-  const house = await openHouse({ free: true, lookMs: 2, mailsPerFrame: 4 });
+test('during a replay, the dashboard uses the replayed scenario instead of the previous one', async () => {
+  const house = await renderApp({ free: true, lookMs: 2, mailsPerFrame: 4 });
   house.settle();
   const run = runOf({ scenario: 'india', settings: TRAFFIC, interventions: [cut(DELHI)] });
   act(() => house.theatre.app.actions.showRun(run, ms(30_000)));
@@ -186,11 +186,11 @@ test('a replay is drawn with the scenario that it is of', async () => {
   expect(document.querySelector('.live-shares')).toHaveTextContent(/Delhi.*Mumbai and Bengaluru/);
 });
 
-test('after a switch to CP the caption no longer explains the violations of AP', async () => {
+test('after a switch to CP, the caption stops explaining earlier AP violations', async () => {
   const interventions: Intervention[] = [
     { kind: 'switch', at: ms(6000), service: 'main', mode: 'cp' },
   ];
-  const house = await openHouse({ free: true });
+  const house = await renderApp({ free: true });
   act(() =>
     house.theatre.app.actions.showRun(
       runOf({ mode: 'ap', settings: TRAFFIC, interventions }),
@@ -207,11 +207,11 @@ test.each([
   [3, 20, '15 %'],
   [999, 1000, '99.9 %'],
   [1, 1000, '0.1 %'],
-])('%i of %i requests read as %s', (answered, closed, text) => {
+])('formats %i answered of %i requests as %s', (answered, closed, text) => {
   expect(availabilityText({ answered, closed }).replace('\u00a0', ' ')).toBe(text);
 });
 
-test('each figure opens exactly the operations that it counts', async () => {
+test('clicking a dashboard figure lists exactly the operations that it counts', async () => {
   const house = await pausedAt(6000, { mode: 'ap', interventions: [cut(ISLAND)] });
   const { availability, consistency } = await simulated(house);
   const opened = (name: RegExp): number => {
@@ -228,7 +228,7 @@ test('each figure opens exactly the operations that it counts', async () => {
   expect(opened(/p50$/)).toBe(count - Math.ceil(count / 2) + 1);
 });
 
-test('a violation by the user’s own phones is told and proved before the crowd’s', async () => {
+test('a violation by the user’s phones is explained in preference to earlier background violations', async () => {
   const interventions = [cut(ISLAND), pay(ms(4000), 'asha', 400), pay(ms(4100), 'ravi', 300)];
   const house = await pausedAt(6000, { mode: 'ap', interventions });
   expect(house.state().slice.violations[0]!.time).toBeLessThan(ms(4000));
@@ -242,12 +242,12 @@ test.each([
   ['cp', /^Every replica can reach every other/],
   ['ap', /^No partition, yet new violations: replication lags/],
   ['tunable', /^No partition, yet new violations: a quorum is not a lock/],
-] as const)('with nothing cut the caption under %s says %s', async (mode, caption) => {
+] as const)('without a partition, the caption under %s matches %s', async (mode, caption) => {
   await pausedAt(8000, { mode });
   expect(document.querySelector('.caption')).toHaveTextContent(caption);
 });
 
-test('a click on a chart seeks, and the axis keeps its length', async () => {
+test('clicking a chart seeks to that time without rescaling the time axis', async () => {
   const house = await pausedAt(12_000, { interventions: [cut(ISLAND)] });
   const chart = within(row('Latency')).getByRole('img');
   vi.spyOn(chart, 'getBoundingClientRect').mockReturnValue(new DOMRect(100, 0, 200, 50));
@@ -256,12 +256,12 @@ test('a click on a chart seeks, and the axis keeps its length', async () => {
     [250, 9000],
   ] as const) {
     fireEvent.click(chart, { clientX });
-    rest(house);
+    waitForPlayhead(house);
     expect(house.state().playhead).toBe(ms(at));
   }
 });
 
-test('the charts are read as a table, and the other mode is switched off in both', async () => {
+test('shows the charts as a table, with one checkbox hiding the other mode in both views', async () => {
   const house = await pausedAt(4500, { interventions: [cut(ISLAND)] });
   fireEvent.click(screen.getByRole('button', { name: 'Table' }));
   const panel = await screen.findByRole(
@@ -282,13 +282,13 @@ test('the charts are read as a table, and the other mode is switched off in both
   expect(document.querySelector(DASHED)).toBeNull();
 });
 
-test('under Tunable N, R and W are set in place, and it says whether quorums overlap', async () => {
+test('under Tunable, the dashboard sets N, R and W inline and shows whether quorums overlap', async () => {
   const house = await pausedAt(5000, { mode: 'tunable', interventions: [cut(ISLAND)] });
   const choose = (letter: string, value: number): void => {
     const select = screen.getByRole('combobox', { name: new RegExp(`^${letter} ?:`) });
     fireEvent.change(select, { target: { value: String(value) } });
     house.settle();
-    rest(house);
+    waitForPlayhead(house);
   };
   await screen.findByText('R + W > N: quorums overlap');
   expect(figures('Availability')[0]).toBe('0 % South unavailable');

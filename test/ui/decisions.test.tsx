@@ -5,17 +5,17 @@ import { expect, it, vi } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import { builtInSystem, valuesOf } from '../../src/engine/internal.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
-import type { OpenTrial } from '../../src/worker/trial/client.ts';
-import { sample } from '../../src/worker/trial/sample.ts';
-import { openHouse } from './house.tsx';
-import type { House } from './house.tsx';
+import type { OpenTrial } from '../../src/worker/batch/client.ts';
+import { sample } from '../../src/worker/batch/sample.ts';
+import { renderApp } from './render-app.tsx';
+import type { RenderedApp } from './render-app.tsx';
 
 vi.setConfig({ testTimeout: 120_000 });
 const SOON = { timeout: 30_000 };
 const SECOND = 1_000_000;
 
 const batch = vi.hoisted(() => ({ waiting: [] as (() => void)[] }));
-vi.mock('../../src/worker/trial/client.ts', () => {
+vi.mock('../../src/worker/batch/client.ts', () => {
   const openTrial: OpenTrial = (question, hear) => {
     const samples = question.kind === 'sample' ? question.samples : [];
     batch.waiting = samples.map((one) => () => sample({ kind: 'sample', samples: [one] }, hear));
@@ -26,18 +26,18 @@ vi.mock('../../src/worker/trial/client.ts', () => {
 const measureNext = () => act(() => batch.waiting.shift()!());
 
 const button = (name: string | RegExp) => screen.findByRole('button', { name }, SOON);
-const settled = (house: House): void => {
+const settled = (house: RenderedApp): void => {
   house.settle();
   house.until(({ replaying }) => replaying === null);
 };
-const eventually = (house: House, check: () => void) =>
+const eventually = (house: RenderedApp, check: () => void) =>
   waitFor(() => {
     house.settle();
     check();
   }, SOON);
 
 async function open(system: string, panel: string) {
-  const house = await openHouse({ free: true });
+  const house = await renderApp({ free: true });
   const { actions } = house.theatre.app;
   actions.openStage(system);
   house.until(({ scenario, replaying }) => scenario.name === system && replaying === null);
@@ -102,7 +102,7 @@ it('moves a decision on top of a strategy, with what the operator saw by then, a
 });
 
 it('lists the decisions of a scenario file that is no system', async () => {
-  const house = await openHouse({ free: true });
+  const house = await renderApp({ free: true });
   const cut = { kind: 'cut', at: 5 * SECOND, fibres: ['harbour'] };
   const timeline = [
     { ...cut, id: 'dig', by: 'builder' },

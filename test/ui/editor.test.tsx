@@ -1,25 +1,29 @@
-/** Own system, on the real application: every kind of field, fault and name, and their undo. */
+/** The scenario editor in the real app: each kind of field and intervention, renaming, and undo. */
 import { act, fireEvent, within } from '@testing-library/react';
 import { expect, it, vi } from 'vitest';
 import { BUILT_IN } from '../../src/engine/index.ts';
-import { without } from '../../src/store/draft/edits.ts';
-import { problemsOf } from '../../src/store/draft/draft.ts';
-import { editorOf } from '../../src/store/draft/editing.ts';
-import { ACT_KINDS, newAct, nextAct } from '../../src/ui/panels/editor/new-act.ts';
+import { removeEntity } from '../../src/store/editor/edits.ts';
+import { problemsOf } from '../../src/store/editor/draft.ts';
+import { editorOf } from '../../src/store/editor/editing.ts';
+import {
+  EDITOR_INTERVENTION_KINDS,
+  defaultIntervention,
+  suggestIntervention,
+} from '../../src/ui/panels/editor/new-intervention.ts';
 import { frameAround, placeAt, pointOf, shows } from '../../src/ui/panels/editor/map-frame.ts';
-import { en } from '../../src/words/editor/en.ts';
+import { en } from '../../src/i18n/editor/en.ts';
 import { merging as MERGING } from '../../src/engine/systems/merging/scenario.ts';
 import { RICH } from '../links/rich.ts';
-import { change, draftIn, opened, unfold } from './desk.tsx';
-import { openHouse } from './house.tsx';
+import { change, draftIn, openEditorPanel, unfold } from './editor-harness.tsx';
+import { renderApp } from './render-app.tsx';
 
 vi.setConfig({ testTimeout: 120_000 });
 
-it('every kind of fault and act begins as one that can run, wherever there is what it needs', () => {
-  // The evening only adds a crowd to the small stage with banks.
+it('a new intervention of each kind is valid in every scenario that supports the kind', () => {
+  // upi-evening is skipped: it only adds background traffic to the small bank topology.
   for (const scenario of [...BUILT_IN.filter(({ name }) => name !== 'upi-evening'), RICH]) {
-    for (const kind of ACT_KINDS) {
-      const next = newAct(scenario, kind, 1_000_000);
+    for (const kind of EDITOR_INTERVENTION_KINDS) {
+      const next = defaultIntervention(scenario, kind, 1_000_000);
       const needsPhone = ['move', 'invoke', 'message', 'answer'].includes(kind);
       if (!next) {
         const hasOneRule = kind === 'switch' && scenario.name === 'upi';
@@ -32,34 +36,36 @@ it('every kind of fault and act begins as one that can run, wherever there is wh
   }
 });
 
-it('a timeline is proposed that parts somebody, and then repairs it', () => {
+it('suggested timeline entries alternate between a partition and its repair', () => {
   for (const scenario of BUILT_IN) {
     const [cut] = scenario.cuts;
-    const first = nextAct({ ...scenario, timeline: [] }, 1_000_000)!;
+    const first = suggestIntervention({ ...scenario, timeline: [] }, 1_000_000)!;
     expect(first).toEqual({ kind: 'cut', at: 1_000_000, fibres: cut!.fibres });
-    const second = nextAct({ ...scenario, timeline: [first] }, 2_000_000)!;
+    const second = suggestIntervention({ ...scenario, timeline: [first] }, 2_000_000)!;
     expect(second).toEqual({ kind: 'heal', at: 2_000_000, fibres: cut!.fibres });
-    expect(nextAct({ ...scenario, timeline: [second, first] }, 3_000_000)!.kind).toBe('cut');
+    expect(suggestIntervention({ ...scenario, timeline: [second, first] }, 3_000_000)!.kind).toBe(
+      'cut',
+    );
   }
 });
 
-it('each kind can be chosen in the timeline, and each choice is undone', async () => {
-  const house = await openHouse({ free: true });
-  const panel = await opened(house);
+it('every intervention kind can be selected in the timeline, and each selection can be undone', async () => {
+  const house = await renderApp({ free: true });
+  const panel = await openEditorPanel(house);
   unfold(panel, en.sections.timeline);
   fireEvent.click(within(panel).getByRole('button', { name: en.add.act }));
   const line = within(panel).getByRole('group', { name: en.things.timeline({ name: '1' }) });
-  for (const kind of ACT_KINDS.slice(1)) {
+  for (const kind of EDITOR_INTERVENTION_KINDS.slice(1)) {
     fireEvent.change(within(line).getByLabelText(en.fields.act), { target: { value: kind } });
     expect(draftIn(house).timeline[0]!.kind).toBe(kind);
     expect(problemsOf(draftIn(house))).toEqual([]);
-    // Whatever it is about has a field of its own.
+    // Besides the kind selector, there is at least one field for the intervention's target.
     expect(line.querySelectorAll('select, input[type=checkbox]').length).toBeGreaterThan(1);
   }
   const undo = within(panel).getByRole('button', { name: en.undo });
-  for (const kind of ACT_KINDS.toReversed()) {
+  for (const kind of EDITOR_INTERVENTION_KINDS.toReversed()) {
     expect(draftIn(house).timeline[0]!.kind).toBe(kind);
-    if (kind !== ACT_KINDS[0]) fireEvent.click(undo);
+    if (kind !== EDITOR_INTERVENTION_KINDS[0]) fireEvent.click(undo);
   }
   fireEvent.click(undo);
   expect(draftIn(house).timeline).toEqual([]);
@@ -67,9 +73,9 @@ it('each kind can be chosen in the timeline, and each choice is undone', async (
   expect(draftIn(house).timeline).toHaveLength(1);
 });
 
-it('typing in one field is one edit; an emptied number is missing, not gone', async () => {
-  const house = await openHouse({ free: true });
-  const panel = await opened(house);
+it('typing in one field is a single undo step, and a cleared required number is flagged as missing', async () => {
+  const house = await renderApp({ free: true });
+  const panel = await openEditorPanel(house);
   unfold(panel, en.sections.whole);
   const delay = within(panel).getByLabelText(en.fields.detectionDelay);
   for (const text of ['1', '15', '150']) fireEvent.change(delay, { target: { value: text } });
@@ -84,9 +90,9 @@ it('typing in one field is one edit; an emptied number is missing, not gone', as
   expect(run).toHaveProperty('disabled', false);
 });
 
-it('a phone becomes a customer that acts by itself, and a phone again', async () => {
-  const house = await openHouse({ free: true });
-  const panel = await opened(house);
+it('a client can be switched between manual control and an automatic workload', async () => {
+  const house = await renderApp({ free: true });
+  const panel = await openEditorPanel(house);
   unfold(panel, en.sections.clients);
   unfold(panel, 'Asha');
   const before = draftIn(house);
@@ -106,9 +112,9 @@ it('a phone becomes a customer that acts by itself, and a phone again', async ()
   expect(draftIn(house).clients).toEqual(before.clients);
 });
 
-it('a machine has its clock and its disk', async () => {
-  const house = await openHouse({ free: true });
-  const panel = await opened(house);
+it('a host’s clock offset and disk latency can be set and cleared', async () => {
+  const house = await renderApp({ free: true });
+  const panel = await openEditorPanel(house);
   unfold(panel, en.sections.hosts);
   unfold(panel, 'BKC');
   change(within(panel).getByLabelText(en.fields.clockOffset), '-250');
@@ -124,9 +130,9 @@ it('a machine has its clock and its disk', async () => {
   expect(draftIn(house).hosts[2]).toEqual({ id: 'bkc', site: 'bkc' });
 });
 
-it('a cable varies by any law, and what the law comes to is said', async () => {
-  const house = await openHouse({ free: true });
-  const panel = await opened(house);
+it('a link accepts each latency distribution and shows its p50 and p99', async () => {
+  const house = await renderApp({ free: true });
+  const panel = await openEditorPanel(house);
   unfold(panel, en.sections.fibres);
   unfold(panel, 'harbour');
   const latency = () => draftIn(house).fibres.find(({ id }) => id === 'harbour')!.latency;
@@ -138,7 +144,7 @@ it('a cable varies by any law, and what the law comes to is said', async () => {
   }
   expect(panel).toHaveTextContent(en.part({ n: 1, share: '90' }));
   expect(panel).toHaveTextContent(/Latency: p50 2\d\sms, p99 \d/);
-  // Two figures that say the same would say nothing.
+  // Extra digits appear when p50 and p99 would otherwise round to the same value.
   change(kind, 'uniform');
   change(within(panel).getByLabelText(en.fields.min), '19.5');
   change(within(panel).getByLabelText(en.fields.max), '20.5');
@@ -157,9 +163,9 @@ it('a cable varies by any law, and what the law comes to is said', async () => {
   expect(problemsOf(draftIn(house))).toEqual([]);
 });
 
-it('a named cut is made, named, given other cables, and its sides names', async () => {
-  const house = await openHouse({ free: true });
-  const panel = await opened(house);
+it('a named cut can be added, renamed, given other links and given names for its sides', async () => {
+  const house = await renderApp({ free: true });
+  const panel = await openEditorPanel(house);
   unfold(panel, en.sections.cuts);
   fireEvent.click(within(panel).getByRole('button', { name: en.add.cut }));
   const cut = () => draftIn(house).cuts.at(-1)!;
@@ -184,9 +190,9 @@ it('a named cut is made, named, given other cables, and its sides names', async 
   expect(problemsOf(draftIn(house))).toEqual([]);
 });
 
-it('a name that is taken stays in its field, through other edits, until it is free', async () => {
-  const house = await openHouse({ free: true });
-  const panel = await opened(house);
+it('a duplicate name stays pending in its field and is applied once the name is free', async () => {
+  const house = await renderApp({ free: true });
+  const panel = await openEditorPanel(house);
   unfold(panel, en.sections.fibres);
   unfold(panel, 'harbour');
   const named = (): HTMLInputElement => within(panel).getByLabelText(en.name);
@@ -194,12 +200,14 @@ it('a name that is taken stays in its field, through other edits, until it is fr
   change(named(), 'airoli');
   fireEvent.blur(named());
   expect(named()).toHaveAttribute('aria-invalid', 'true');
-  // Another edit leaves it where it is.
+  // An unrelated edit keeps the pending name.
   change(within(panel).getByLabelText(en.fields.loss), '2');
   expect(named()).toHaveValue('airoli');
   expect(run).toBeDisabled();
-  // The one that had the name goes: now it can be given.
-  act(() => editorOf(house.theatre.app).edit(null, (draft) => without(draft, 'fibre', 'airoli')));
+  // Removing the link that had the name lets the rename apply.
+  act(() =>
+    editorOf(house.theatre.app).edit(null, (draft) => removeEntity(draft, 'fibre', 'airoli')),
+  );
   unfold(panel, 'Airoli');
   expect(named()).toHaveValue('airoli');
   expect(run).toBeEnabled();
@@ -213,9 +221,9 @@ it('a name that is taken stays in its field, through other edits, until it is fr
   expect(undo).toBeDisabled();
 });
 
-it('a problem in a folded section is led to, and undone by the keys everybody knows', async () => {
-  const house = await openHouse({ free: true });
-  const panel = await opened(house);
+it('clicking a problem expands its section and focuses the field; Ctrl+Z undoes the edit', async () => {
+  const house = await renderApp({ free: true });
+  const panel = await openEditorPanel(house);
   unfold(panel, en.sections.whole);
   change(within(panel).getByLabelText(en.fields.duration), '-1');
   const whole = within(panel).getByText(en.sections.whole).closest('details')!;
@@ -234,9 +242,9 @@ it('a problem in a folded section is led to, and undone by the keys everybody kn
   expect(duration).toHaveValue(-1);
 });
 
-it('tells what went with a place; of a list only the newest stands open', async () => {
-  const house = await openHouse({ free: true });
-  const panel = await opened(house);
+it('removing a site reports its removed dependents, and only the newest added site is expanded', async () => {
+  const house = await renderApp({ free: true });
+  const panel = await openEditorPanel(house);
   unfold(panel, 'Vashi');
   const remove = en.remove({ what: en.things.sites({ name: 'Vashi' }) });
   fireEvent.click(within(panel).getByRole('button', { name: remove }));
@@ -254,7 +262,7 @@ it('tells what went with a place; of a list only the newest stands open', async 
   }
 });
 
-it('the small map shows all places, and a place is where its point is', () => {
+it('the editor’s minimap shows all sites and converts between points and coordinates', () => {
   for (const { sites } of BUILT_IN) {
     const frame = frameAround(sites);
     for (const site of sites) {
@@ -273,15 +281,15 @@ it('the small map shows all places, and a place is where its point is', () => {
   }
 });
 
-it('says why a file was not opened beside what can run, until something is changed', async () => {
-  const house = await openHouse({ free: true });
-  const panel = await opened(house);
+it('shows a file-open error next to the draft’s status until the next edit', async () => {
+  const house = await renderApp({ free: true });
+  const panel = await openEditorPanel(house);
   const before = draftIn(house);
   const file = new File(['{"version":1,"name":"<b>"}'], 'absurd.json');
   fireEvent.change(within(panel).getByLabelText(en.open), { target: { files: [file] } });
   const said = await within(panel).findByRole('alert', {}, { timeout: 60_000 });
   expect(said).toHaveTextContent(/^This file was not opened\./);
-  // It stands where nothing scrolls.
+  // The error sits with the status, outside the scrolling area.
   expect(said.parentElement).toContainElement(within(panel).getByText(en.runs));
   expect(draftIn(house)).toEqual(before);
   unfold(panel, en.sections.whole);
@@ -289,9 +297,9 @@ it('says why a file was not opened beside what can run, until something is chang
   expect(within(panel).queryByRole('alert')).toBeNull();
 });
 
-it('an amount is asked for only where there is one, and another key is asked what it takes', async () => {
-  const house = await openHouse({ free: true });
-  const panel = await opened(house);
+it('a timeline request offers only the operations and fields that its key’s datatype supports', async () => {
+  const house = await renderApp({ free: true });
+  const panel = await openEditorPanel(house);
   const { timeline, ...merging } = MERGING;
   const item = timeline.find((each) => each.kind === 'invoke')!;
   act(() => editorOf(house.theatre.app).edit(null, () => ({ ...merging, timeline: [item] })));
@@ -310,7 +318,7 @@ it('an amount is asked for only where there is one, and another key is asked wha
   expect(fields()).toEqual({ kind: 'act', name: 'add', fields: { item: 'lamps' } });
   change(within(panel).getByLabelText(en.ownFields.text), '');
   expect(problemsOf(draftIn(house))).toHaveLength(1);
-  // A page takes no items.
+  // The text key "page" has no add operation, so the request resets to a read.
   change(field(en.ofKept('list').fields.key), 'page');
   expect(now()).toMatchObject({ act: { kind: 'check', key: 'page' } });
   expect(problemsOf(draftIn(house))).toEqual([]);
@@ -320,7 +328,7 @@ it('an amount is asked for only where there is one, and another key is asked wha
   expect(fields()).toEqual({ kind: 'act', name: 'insert', fields: { at: 4, text: 'oil ' } });
   expect(problemsOf(draftIn(house))).toEqual([]);
   change(field(en.fields.client), 'sunita');
-  // Likes merge: nobody replaces them.
+  // The likes counter merges, so it offers no overwrite.
   expect(asks()).toEqual(['check', 'pay', 'add']);
   change(field(en.fields.change), 'add');
   change(within(panel).getByLabelText(en.ofKept('likes').fields.amount), '3');
@@ -328,9 +336,9 @@ it('an amount is asked for only where there is one, and another key is asked wha
   expect(problemsOf(draftIn(house))).toEqual([]);
 });
 
-it('a counter of likes is no wallet, and its fans pay no rupees', async () => {
-  const house = await openHouse({ free: true });
-  const panel = await opened(house);
+it('labels counters of likes and seats without wallet or rupee wording', async () => {
+  const house = await renderApp({ free: true });
+  const panel = await openEditorPanel(house);
   const fan = MERGING.clients.findIndex(({ id }) => id.startsWith('fan'));
   act(() => editorOf(house.theatre.app).edit(null, () => ({ ...MERGING, timeline: [] })));
   for (const path of ['services.likes', 'services.seats', `clients.${fan}`])

@@ -1,21 +1,21 @@
-/** What is taken along says what the page says: the same numbers, and a drawing that stands by itself. */
+/** Exported tables must match the page's numbers, and exported images must be self-contained. */
 import { fireEvent, screen, within } from '@testing-library/react';
 import { expect, it, vi } from 'vitest';
-import { csvOf, together } from '../../src/ui/panels/export/csv.ts';
-import { linesOf } from '../../src/ui/panels/export/picture.ts';
-import { paintOf } from '../../src/ui/panels/export/still.ts';
-import { textWidth } from '../../src/view/text-width.ts';
-import { total } from '../../src/ui/told/figures.ts';
-import { openHouse } from './house.tsx';
-import type { House } from './house.tsx';
+import { csvOf, mergeTables } from '../../src/ui/panels/export/csv.ts';
+import { wrapImageText } from '../../src/ui/panels/export/picture.ts';
+import { paintOf } from '../../src/ui/panels/export/svg-snapshot.ts';
+import { textWidth } from '../../src/render/text-width.ts';
+import { sumAvailability } from '../../src/ui/text/figures.ts';
+import { renderApp } from './render-app.tsx';
+import type { RenderedApp } from './render-app.tsx';
 import { ISLAND, check, ms, pay, runOf } from './runs.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
-/** A chunk is on its way; how long that takes on a busy machine says nothing. */
+/** Generous timeout, because lazy chunks load slowly on a busy machine. */
 const SOON = { timeout: 60_000 };
 
-/** A table as RFC 4180 has it, read by other means than it was written with. */
+/** An RFC 4180 CSV parser, independent of the code under test. */
 function readCsv(text: string): string[][] {
   const cells = /(?:^|,|\r\n)(?:"((?:[^"]|"")*)"|([^",\r\n]*))/g;
   const rows: string[][] = [];
@@ -27,9 +27,9 @@ function readCsv(text: string): string[][] {
   return rows.filter((row) => row.join('') !== '');
 }
 
-/** A cut, payments on both sides under the weak rule, a repair: every meter has something to say. */
-async function clashed(): Promise<House> {
-  const house = await openHouse({ free: true });
+/** Plays an AP run with a partition, payments on both sides and a repair, so every metric has data. */
+async function playConflictingRun(): Promise<RenderedApp> {
+  const house = await renderApp({ free: true });
   const { actions } = house.theatre.app;
   const interventions = [
     { kind: 'cut', at: ms(1600), fibres: ISLAND } as const,
@@ -49,7 +49,7 @@ async function clashed(): Promise<House> {
   return house;
 }
 
-/** The file that this button saves. */
+/** Clicks the named button in the Share dialog and returns the downloaded file's text. */
 async function saved(name: string): Promise<string> {
   const blobs: Blob[] = [];
   const create = vi.spyOn(URL, 'createObjectURL').mockImplementation((blob) => {
@@ -64,8 +64,8 @@ async function saved(name: string): Promise<string> {
   return blobs[0]!.text();
 }
 
-it('the totals are the numbers that the page prints', async () => {
-  const house = await clashed();
+it('the exported totals match the numbers on the page', async () => {
+  const house = await playConflictingRun();
   const rows = new Map(readCsv(await saved('Save the totals')).map((row) => [row[0], row]));
   const value = (name: string): number => Number(rows.get(name)?.[1]);
   const ratio = (name: string): string => `${rows.get(name)?.[1]}/${rows.get(name)?.[2]}`;
@@ -92,7 +92,7 @@ it('the totals are the numbers that the page prints', async () => {
       expect(times[j]).toMatch(new RegExp(`^${millis}\\sms`));
     }
   }
-  // Every answer is in one row: a check, a payment, or one that was declined.
+  // Each reply counts in exactly one row: read, write or declined.
   expect(value('declined')).toBe(1);
   expect(value('latencyMs.read.count') + value('latencyMs.write.count') + value('declined')).toBe(
     value('messages.answers'),
@@ -106,22 +106,22 @@ it('the totals are the numbers that the page prints', async () => {
   expect(value('convergedAfterMs')).toBeGreaterThan(0);
 });
 
-it('second by second it is the table behind the charts', async () => {
-  const house = await clashed();
+it('the per-second export matches the charts’ data', async () => {
+  const house = await playConflictingRun();
   const [heads, ...rows] = readCsv(await saved('Save second by second'));
   const sum = (row: readonly (string | undefined)[], ending: string): number =>
     row.reduce((all, cell, at) => all + (heads![at]!.endsWith(ending) ? Number(cell) : 0), 0);
   const saves = rows.map((row) => [Number(row[0]), sum(row, ': answered'), sum(row, ': asked')]);
   expect(saves.filter(([, , asked]) => asked! > 0)).toEqual(
     house.state().slice.seconds.map(({ at, requests }) => {
-      const { answered, closed } = total(requests);
+      const { answered, closed } = sumAvailability(requests);
       return [at / 1_000_000, answered, closed];
     }),
   );
 });
 
-it('with several systems on screen the table has all of them', async () => {
-  const house = await clashed();
+it('in a comparison, the export includes every system', async () => {
+  const house = await playConflictingRun();
   const { run } = house.state();
   house.theatre.app.actions.compare([{ run: { ...run, mode: 'cp' }, parked: [] }]);
   await screen.findByRole('region', { name: 'Side by side' }, SOON);
@@ -134,12 +134,12 @@ it('with several systems on screen the table has all of them', async () => {
     ['2. CP', '0'],
   ]);
   expect(house.state().slice.violations.length).toBeGreaterThan(0);
-  // The totals' names are the same in every language; those of the charts are the page's words.
+  // Totals use fixed names in all languages; per-second headers are translated.
   const [names] = readCsv(await saved('Save second by second'));
   expect(names!.slice(0, 2)).toEqual(['System', 'When (s)']);
 });
 
-it('a column that only some systems have stands once, empty for the others', () => {
+it('merged tables share common columns and leave other columns empty where they do not apply', () => {
   const tables = [
     {
       of: 'one',
@@ -156,22 +156,22 @@ it('a column that only some systems have stands once, empty for the others', () 
       ],
     },
   ];
-  expect(together('whose', tables)).toEqual([
+  expect(mergeTables('whose', tables)).toEqual([
     ['whose', 'when', 'south', 'north'],
     ['one', 0, 1, null],
     ['two', 0, null, 2],
   ]);
-  expect(together('whose', tables.slice(0, 1))).toBe(tables[0]!.table);
+  expect(mergeTables('whose', tables.slice(0, 1))).toBe(tables[0]!.table);
 });
 
-it('a table keeps commas, quotes and lines, and runs nothing in a spreadsheet', () => {
+it('CSV export preserves commas, quotes and newlines, and escapes spreadsheet formulas', () => {
   const cells = ['a,b', 'say "hi"', 'two\r\nlines', '=1+1', '-4 s', -4, null];
   expect(readCsv(csvOf([cells]))).toEqual([
     ['a,b', 'say "hi"', 'two\r\nlines', "'=1+1", "'-4 s", '-4', ''],
   ]);
 });
 
-it('colours become plain ones, with their transparency beside them', () => {
+it('converts CSS colours to a hex colour and a separate opacity', () => {
   expect(paintOf('rgb(21, 32, 42)')).toEqual({ colour: '#15202a', opacity: 1 });
   expect(paintOf('rgba(21, 32, 42, 0.5)')).toEqual({ colour: '#15202a', opacity: 0.5 });
   expect(paintOf('color(srgb 1 0.5 0 / 0.25)')).toEqual({ colour: '#ff8000', opacity: 0.25 });
@@ -180,9 +180,9 @@ it('colours become plain ones, with their transparency beside them', () => {
   expect(paintOf('url("http://here/#stripes")')).toEqual({ colour: 'url(#stripes)', opacity: 1 });
 });
 
-it('sentences are broken where a line is full, and lose no word', () => {
+it('wraps text to the given width without losing words', () => {
   const text = 'The island city is cut off. The south refuses, the north goes on.';
-  const lines = linesOf({ text, size: 22, weight: 700 }, 300);
+  const lines = wrapImageText({ text, size: 22, weight: 700 }, 300);
   expect(lines.join(' ')).toBe(text);
   expect(lines.length).toBeGreaterThan(1);
   for (const line of lines) expect(textWidth(line, 22)).toBeLessThanOrEqual(300);

@@ -6,16 +6,16 @@ import type { Scenario } from '../../src/engine/index.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import type { Language } from '../../src/store/state/state.ts';
 import { LiveMap } from '../../src/ui/page/map/map-wiring.tsx';
-import { loadFlowWords } from '../../src/words/load-flows.ts';
-import { openHouse } from './house.tsx';
-import type { House } from './house.tsx';
+import { loadFlowWords } from '../../src/i18n/load-flows.ts';
+import { renderApp } from './render-app.tsx';
+import type { RenderedApp } from './render-app.tsx';
 
 vi.setConfig({ testTimeout: 120_000 });
 const SOON = { timeout: 15_000 };
 const SECOND = 1_000_000;
 
-async function open(stage: string | Scenario, language: Language = 'en'): Promise<House> {
-  const house = await openHouse({ free: true, language, map: <LiveMap /> });
+async function open(stage: string | Scenario, language: Language = 'en'): Promise<RenderedApp> {
+  const house = await renderApp({ free: true, language, map: <LiveMap /> });
   const { actions } = house.theatre.app;
   const name = typeof stage === 'string' ? stage : stage.name;
   actions.openStage(stage);
@@ -26,7 +26,7 @@ async function open(stage: string | Scenario, language: Language = 'en'): Promis
   return house;
 }
 
-async function openUpi(): Promise<House> {
+async function openUpi(): Promise<RenderedApp> {
   const house = await open('upi');
   await screen.findByRole('button', { name: 'Meera: Pay Divya ₹300' }, SOON);
   await waitFor(() => expect(caption()).toMatch(/^One bank debits, another credits/), SOON);
@@ -46,7 +46,7 @@ const calls = (): string[] =>
 const caption = (): string =>
   document.querySelector('p.caption')?.textContent.replaceAll('\u00a0', ' ') ?? '';
 const tag = (name: string | RegExp) => screen.findByRole('img', { name }, SOON);
-const trailOf = ({ slice }: ReturnType<House['state']>, client = 'meera') =>
+const trailOf = ({ slice }: ReturnType<RenderedApp['state']>, client = 'meera') =>
   slice.flows?.trails[client];
 
 it('by keys alone: a payment is Pending, the phone knows less than the trail, and it ends as paid', async () => {

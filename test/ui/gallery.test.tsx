@@ -1,11 +1,11 @@
-/** The gallery of systems, and what each shows by itself, on the real engine. */
+/** The systems gallery and its "Show me" demos, tested against the real engine. */
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it, vi } from 'vitest';
-import { en as says } from '../../src/words/gallery/en.ts';
+import { en as says } from '../../src/i18n/gallery/en.ts';
 import { loadText } from '../../src/engine/internal.ts';
-import { openHouse } from './house.tsx';
-import type { House } from './house.tsx';
+import { renderApp } from './render-app.tsx';
+import type { RenderedApp } from './render-app.tsx';
 import { ms } from './runs.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
@@ -15,8 +15,8 @@ const trains = await loadText('trains', 'en');
 const button = (name: string) => screen.findByRole('button', { name }, SOON);
 const caption = (): string => document.querySelector('p.caption > span')?.textContent ?? '';
 
-async function opened(name: string): Promise<House> {
-  const house = await openHouse({ free: true });
+async function opened(name: string): Promise<RenderedApp> {
+  const house = await renderApp({ free: true });
   house.theatre.app.actions.openStage(name);
   house.until(({ scenario, replaying }) => scenario.name === name && replaying === null);
   house.settle();
@@ -24,20 +24,20 @@ async function opened(name: string): Promise<House> {
   return house;
 }
 
-async function openPanel(house: House): Promise<HTMLElement> {
+async function openPanel(house: RenderedApp): Promise<HTMLElement> {
   const { name } = await loadText(house.state().scenario.name, 'en');
   fireEvent.click(await button(says.ofSystem({ name: name! })));
   return screen.findByRole('dialog', { name: name! }, SOON);
 }
 
 /** Lets the try that has just been started pass, up to its ending. */
-async function watch(house: House, id: string, meanwhile?: () => Promise<void>) {
+async function watch(house: RenderedApp, id: string, meanwhile?: () => Promise<void>) {
   const text = await loadText(house.state().scenario.name, 'en');
   const [title, see] = [text[`try.${id}`]!, text[`try.${id}.see`]!];
   house.theatre.app.actions.setSpeed(1);
   house.settle();
   expect(screen.queryByRole('dialog')).toBeNull();
-  // The way to where it begins may be long.
+  // While seeking to the demo's start, the caption shows the demo's title.
   if (house.state().replaying !== null) await waitFor(() => expect(caption()).toBe(title));
   house.until(({ playing }) => playing);
   await waitFor(() => expect(caption()).toBe(says.shown({ title, see })));
@@ -49,7 +49,7 @@ async function watch(house: House, id: string, meanwhile?: () => Promise<void>) 
 }
 
 /** Starts a try from the panel. */
-async function show(house: House, id: string, meanwhile?: () => Promise<void>) {
+async function show(house: RenderedApp, id: string, meanwhile?: () => Promise<void>) {
   const text = await loadText(house.state().scenario.name, 'en');
   const name = says.showThis({ title: text[`try.${id}`]! });
   fireEvent.click(within(await openPanel(house)).getByRole('button', { name }));
@@ -57,7 +57,7 @@ async function show(house: House, id: string, meanwhile?: () => Promise<void>) {
 }
 
 /** What the panel says the run came to, once it is measured. */
-async function soFar(house: House, text: RegExp): Promise<HTMLElement> {
+async function soFar(house: RenderedApp, text: RegExp): Promise<HTMLElement> {
   const panel = await openPanel(house);
   await waitFor(() => {
     house.settle();
@@ -67,9 +67,9 @@ async function soFar(house: House, text: RegExp): Promise<HTMLElement> {
   return panel;
 }
 
-it('opens from the header by keys, and puts another system on the map', async () => {
+it('opens the gallery by keyboard and loads the chosen system', async () => {
   const user = userEvent.setup();
-  const house = await openHouse({ free: true });
+  const house = await renderApp({ free: true });
   screen.getByRole('link', { name: 'Systems' }).focus();
   await user.keyboard('{Enter}');
   const gallery = await screen.findByRole('dialog', { name: says.title }, SOON);
@@ -99,18 +99,18 @@ it('offers one try at a time over the map, and leads from each ending to the nex
   expect(house.state().panel).toBe('systems');
 });
 
-it('shows a board that waits, and counts who was told nothing; undo takes all of it back at once', async () => {
+it('the “wait” demo counts unanswered reads and is undone in a single step', async () => {
   const house = await opened('trains');
   const { run: before } = house.state();
   await show(house, 'guess');
   await screen.findByRole('slider', {}, SOON);
   const { slice, run, notice } = await show(house, 'wait');
-  // That it began earlier in the run is no news: it would lie over the map.
+  // No notice about seeking back, which would cover the map.
   expect(notice).toBeNull();
   expect(slice.cuts).toHaveProperty('dadar-andheri');
   expect(slice.operations.filter(({ byHand }) => byHand)).toMatchObject([{ outcome: 'failed' }]);
   expect(caption()).toMatch(/^The minority side was unavailable: [1-9]\d* reads? /);
-  // Each of its acts is a hand's.
+  // The demo's steps are recorded as ordinary interventions.
   expect(run.interventions.map(({ kind }) => kind)).toEqual(['cut', 'invoke']);
   const { actions } = house.theatre.app;
   actions.undo();
@@ -125,7 +125,7 @@ it('shows a board that waits, and counts who was told nothing; undo takes all of
   house.until(({ run: now }) => now.interventions.length === 2);
 });
 
-it('keeps what is often said folded away, beside what the run measured', async () => {
+it('common claims are collapsed by default and shown next to the run’s measurements', async () => {
   const panel = await soFar(await opened('trains'), /^So far nobody has read a board/);
   const row = within(panel)
     .getByText(/^“A partition is a machine that fails/)
@@ -136,7 +136,7 @@ it('keeps what is often said folded away, beside what the run measured', async (
   expect(row).toHaveTextContent(/Partitioned so far: 0\sms\.$/);
 });
 
-it('takes back first what a hand did after it', async () => {
+it('undo reverts an intervention made after a demo before reverting the demo', async () => {
   const house = await opened('trains');
   const { run } = await show(house, 'wait');
   const { actions } = house.theatre.app;
@@ -151,7 +151,7 @@ it('takes back first what a hand did after it', async () => {
   house.until(({ run: now }) => now.interventions.length === 0);
 });
 
-it('shows a board that guesses, and counts who was told wrong', async () => {
+it('the “guess” demo stays available and counts stale reads', async () => {
   const house = await opened('trains');
   const { slice, mode } = await show(house, 'guess');
   expect(mode).toBe('ap');
@@ -160,25 +160,25 @@ it('shows a board that guesses, and counts who was told wrong', async () => {
   expect(caption()).toMatch(/^The minority side stayed available: .* [1-9]\d* of them stale\.$/);
 });
 
-it('shows a board that says how old its answer is, and soon nothing', async () => {
+it('the bounded-staleness demo reports a read’s age, then refuses reads that are too stale', async () => {
   const house = await opened('trains');
   const { slice } = await show(house, 'say-how-old');
   const [told, silent] = slice.operations.filter(({ byHand }) => byHand);
   expect(told).toMatchObject({ outcome: 'ok' });
   expect(told!.reply!.age).toBeGreaterThan(ms(4000));
   expect(silent).toMatchObject({ outcome: 'failed', reply: { why: 'too-old' } });
-  // So it is not "always".
+  // The mode's label is "Bounded staleness" instead of "Always answer".
   expect(await screen.findByRole('radio', { name: /^Bounded/ })).toBeChecked();
   act(() => house.theatre.app.actions.play(true));
   expect(caption()).toMatch(/ Every side answers until its replicas are too stale\.$/);
-  // Whoever lets them guess again hears no age.
+  // After the "guess" demo resets the mode, replies carry no age.
   const { slice: guessed } = await show(house, 'guess');
   const last = guessed.operations.findLast(({ byHand }) => byHand);
   expect(last).toMatchObject({ outcome: 'ok' });
   expect(last!.reply).not.toHaveProperty('age');
 });
 
-it('shows boards that agree on old news, whatever was cut or chosen before', async () => {
+it('the “control” demo resets earlier cuts and settings, then serves reads while all writes fail', async () => {
   const house = await opened('trains');
   await show(house, 'say-how-old');
   const { slice, run, mode } = await show(house, 'control');
@@ -197,14 +197,14 @@ it('shows boards that agree on old news, whatever was cut or chosen before', asy
   await soFar(house, /^The minority side was unavailable/);
 });
 
-it('tells an outcome once it is there, and nothing where somebody looks at something else', async () => {
+it('a demo’s caption shows an outcome only after the reply and only while its key is in focus', async () => {
   const house = await opened('trains');
   const refused = trains['try.wait.1'];
   const byHand = () => house.state().slice.operations.find((one) => one.byHand);
   await show(house, 'wait', async () => {
     const { lookAt, setSpeed } = house.theatre.app.actions;
     const before = caption();
-    // Slow where a hand's question is on its way.
+    // Automatic speed slows down while a user's request is in flight.
     setSpeed('auto');
     house.until(() => byHand() !== undefined);
     expect(byHand()).toMatchObject({ outcome: null });
@@ -217,7 +217,7 @@ it('tells an outcome once it is there, and nothing where somebody looks at somet
   });
 });
 
-it('shows seats that are sold three times, on the phones of those who buy them', async () => {
+it('the seats demo sells the same seats to three buyers and shows their phones', async () => {
   const house = await opened('merging');
   await show(house, 'seats');
   const { phones } = house.state().slice;

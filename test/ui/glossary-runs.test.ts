@@ -1,22 +1,31 @@
-/** The run that an entry opens shows what the entry says it does. */
+/** Each glossary entry's example run must demonstrate what the entry claims. */
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { SYSTEMS, createSimulation, ladderOfRun, scenesOf, walk } from '../../src/engine/index.ts';
-import type { Happening, Micros, RaftInside, Run, Simulation } from '../../src/engine/index.ts';
+import {
+  SYSTEMS,
+  createSimulation,
+  modelReportOfRun,
+  scenesOf,
+  walkLesson,
+} from '../../src/engine/index.ts';
+import type { Happening, Micros, RaftInspection, Run, Simulation } from '../../src/engine/index.ts';
 import { playerOf } from '../../src/store/lesson/player.ts';
-import { mistakesIn } from '../../src/store/run/broken.ts';
-import { seconds } from '../../src/store/run/small-runs.ts';
+import { enabledBugs } from '../../src/store/run/fault-status.ts';
+import { secondsToMicros } from '../../src/store/run/small-runs.ts';
 import { createScreen } from '../../src/ui/base/screen.ts';
 import { ENTRIES } from '../../src/ui/panels/glossary/entries.ts';
 import { openExample } from '../../src/ui/panels/glossary/examples.ts';
-import { en } from '../../src/words/en.ts';
-import { TERMS } from '../../src/words/glossary/terms.ts';
-import type { Term } from '../../src/words/glossary/terms.ts';
+import { en } from '../../src/i18n/en.ts';
+import { GLOSSARY_TERMS } from '../../src/i18n/glossary/terms.ts';
+import type { Term } from '../../src/i18n/glossary/terms.ts';
 import { examinerHere } from '../lesson/examiner.ts';
-import { openTheatre } from '../worker/theatre.ts';
+import { openAppHarness } from '../worker/app-harness.ts';
 
-/** Opens the entry's run in the application. A try acts as time passes, and so is played to its end. */
+/**
+ * Opens the entry's example in the app. A gallery demo is played to its end, because it injects its interventions
+ * as time passes.
+ */
 function open(term: Term) {
-  const theatre = openTheatre({ frameMs: 200 });
+  const theatre = openAppHarness({ frameMs: 200 });
   const { app } = theatre;
   onTestFinished(app.stop);
   const player = playerOf(app, examinerHere().open);
@@ -37,8 +46,8 @@ function simulate(run: Run, until: Micros): Simulation {
 }
 
 function shownBy({ state, progress: { lesson, step } }: ReturnType<typeof open>) {
-  const at = (time: number): Simulation => simulate(state.run, seconds(time));
-  /** At the end of the step that is opened, or of one after it. */
+  const at = (time: number): Simulation => simulate(state.run, secondsToMicros(time));
+  /** Simulates to the end of the lesson step that is `steps` after the opened one. */
   const later = (steps: number): Simulation => {
     const { run, until } = scenesOf(lesson!)[step + steps]!;
     return simulate(run, until);
@@ -51,7 +60,7 @@ const outcomes = ({ hands, scenario }: Simulation) =>
   hands.map((one) => `${scenario.clients[one.client]!.id} ${one.outcome}`);
 const balances = (it: Simulation) => it.replicas.map(({ slot }) => it.held(slot, 'wallet')?.data);
 const rafts = (it: Simulation) =>
-  it.replicas.flatMap(({ slot }) => (it.inside(slot) as RaftInside | undefined) ?? []);
+  it.replicas.flatMap(({ slot }) => (it.inside(slot) as RaftInspection | undefined) ?? []);
 const leaders = (it: Simulation) => rafts(it).filter(({ role }) => role === 'leader');
 const noted = <Kind extends Happening['kind']>({ chronicle }: Simulation, kind: Kind) =>
   chronicle
@@ -60,9 +69,14 @@ const noted = <Kind extends Happening['kind']>({ chronicle }: Simulation, kind: 
 const numbers = (it: Simulation) =>
   SYSTEMS.find(({ scenario }) => scenario.name === it.scenario.name)!.told(it);
 const SOUTH = new Set(['nariman-point', 'worli']);
-/** Whether each request that began within these seconds was answered, by its side of the island cut. */
+/**
+ * Per side of the island partition, the distinct answered (true) or unanswered (false) results of requests invoked
+ * between `from` and `to` seconds.
+ */
 function answered({ history, scenario }: Simulation, from: number, to: number) {
-  const asked = history.filter(({ invokedAt: at }) => at > seconds(from) && at < seconds(to));
+  const asked = history.filter(
+    ({ invokedAt: at }) => at > secondsToMicros(from) && at < secondsToMicros(to),
+  );
   const isSouth = (client: number) => SOUTH.has(scenario.clients[client]!.host);
   const of = (south: boolean) => [
     ...new Set(
@@ -76,10 +90,10 @@ function answered({ history, scenario }: Simulation, from: number, to: number) {
 const all = (balance: number) => Array.from({ length: 5 }, () => balance);
 const BOTH_PAID = ['asha ok', 'ravi ok'];
 
-const SHOWS: Record<Exclude<Term, 'rpo' | 'rto'>, (shown: ReturnType<typeof shownBy>) => void> = {
+const CHECKS: Record<Exclude<Term, 'rpo' | 'rto'>, (shown: ReturnType<typeof shownBy>) => void> = {
   cap: ({ lesson, later }) => {
     expect(later(0).replicas).toHaveLength(2);
-    const { desk } = [...walk(lesson!)].findLast((marked) => marked.desk)!;
+    const { desk } = [...walkLesson(lesson!)].findLast((marked) => marked.desk)!;
     expect(desk!.judged).toHaveLength(6);
     for (const { worlds } of desk!.judged)
       expect(worlds.some(({ oneStory, refused }) => !oneStory || refused.length > 0)).toBe(true);
@@ -136,11 +150,11 @@ const SHOWS: Record<Exclude<Term, 'rpo' | 'rto'>, (shown: ReturnType<typeof show
   latency: ({ at, state }) => {
     const { p50, p99 } = at(10).measures().latency.write;
     expect(p99).toBeGreaterThan(p50!);
-    const ap = simulate({ ...state.run, mode: 'ap' }, seconds(10));
+    const ap = simulate({ ...state.run, mode: 'ap' }, secondsToMicros(10));
     expect(ap.measures().latency.write.p99).toBeLessThan(p50!);
   },
   models: ({ now }) => {
-    const { linearizable, sequential, causal } = ladderOfRun(now()).rungs;
+    const { linearizable, sequential, causal } = modelReportOfRun(now()).rungs;
     const verdicts = [linearizable, sequential, causal].map(({ verdict }) => verdict);
     expect(verdicts).toEqual(['violated', 'ok', 'ok']);
   },
@@ -226,7 +240,7 @@ const SHOWS: Record<Exclude<Term, 'rpo' | 'rto'>, (shown: ReturnType<typeof show
     const simulation = now();
     expect(outcomes(simulation)).toEqual(['meera failed']);
     expect(simulation.hands[0]!.finishedAt - simulation.hands[0]!.invokedAt).toBeLessThan(
-      seconds(0.5),
+      secondsToMicros(0.5),
     );
     expect(numbers(simulation)['turnedAway']).toBeGreaterThan(0);
     expect(noted(simulation, 'breaker').at(-1)?.state).toBe('closed');
@@ -237,19 +251,19 @@ const SHOWS: Record<Exclude<Term, 'rpo' | 'rto'>, (shown: ReturnType<typeof show
     expect(outcomes(simulate(other.run, other.shownUntil))).toEqual(['asha failed']);
   },
   bug: ({ state, at }) => {
-    expect(mistakesIn(state.scenario)).toHaveLength(1);
+    expect(enabledBugs(state.scenario)).toHaveLength(1);
     expect(at(4).measures().verdict).toBe('violated');
     const settings = state.run.settings.filter(({ path }) => !path.endsWith('.bug'));
-    expect(simulate({ ...state.run, settings }, seconds(4)).measures().verdict).toBe('ok');
+    expect(simulate({ ...state.run, settings }, secondsToMicros(4)).measures().verdict).toBe('ok');
   },
 };
 
-describe('the run of an entry shows its term', () => {
-  it('only RPO and RTO have none', () => {
-    expect(TERMS.filter((term) => !ENTRIES[term][2])).toEqual(['rpo', 'rto']);
+describe('glossary example runs', () => {
+  it('every entry except RPO and RTO has an example', () => {
+    expect(GLOSSARY_TERMS.filter((term) => !ENTRIES[term][2])).toEqual(['rpo', 'rto']);
   });
 
-  it.each(Object.entries(SHOWS))('%s', (term, check) => {
+  it.each(Object.entries(CHECKS))('the example for %s demonstrates that term', (term, check) => {
     expect.hasAssertions();
     check(shownBy(open(term as Term)));
   });

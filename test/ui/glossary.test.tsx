@@ -1,4 +1,3 @@
-/** The glossary's panel, and the links that lead to its entries. */
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { describe, expect, it, vi } from 'vitest';
@@ -7,24 +6,24 @@ import { playerOf } from '../../src/store/lesson/player.ts';
 import { builtInLesson } from '../../src/store/lesson/talks.ts';
 import type { Language } from '../../src/store/state/state.ts';
 import { ENTRIES } from '../../src/ui/panels/glossary/entries.ts';
-import { en as says } from '../../src/words/glossary/en.ts';
-import { TERMS, findTerms } from '../../src/words/glossary/terms.ts';
-import { loadGlossary } from '../../src/words/load-glossary.ts';
-import { loadLearn } from '../../src/words/load-learn.ts';
+import { en as says } from '../../src/i18n/glossary/en.ts';
+import { GLOSSARY_TERMS, findTerms } from '../../src/i18n/glossary/terms.ts';
+import { loadGlossary } from '../../src/i18n/load-glossary.ts';
+import { loadLearn } from '../../src/i18n/load-learn.ts';
 import { examinerHere } from '../lesson/examiner.ts';
-import { openHouse } from './house.tsx';
+import { renderApp } from './render-app.tsx';
 import { runOf } from './runs.ts';
 
 const SOON = { timeout: 20_000 };
 
 async function openPage(language: Language = 'en') {
-  const house = await openHouse({
+  const house = await renderApp({
     free: true,
     language,
     prepare: ({ app }) => void playerOf(app, examinerHere().open),
   });
   const { app } = house.theatre;
-  /** Does something, and waits for all that it fetches and plays. */
+  /** Runs `action`, then waits for the lazy imports and worker messages that it triggers. */
   const run = async (action: () => void) => {
     act(action);
     for (let round = 0; round < 3; round++) await act(() => vi.dynamicImportSettled());
@@ -40,12 +39,12 @@ const linksIn = (root: ParentNode): string[] =>
 const listed = (): string[] => screen.queryAllByRole('term').map((it) => it.textContent);
 const entry = (name: RegExp) => screen.findByRole('dialog', { name }, SOON);
 
-describe('the panel', () => {
-  it('is reached from Learn, and filters by name, by another spelling and by gloss', async () => {
+describe('the glossary panel', () => {
+  it('opens from Learn and filters by name, alternative spelling and definition', async () => {
     const { app, run } = await openPage();
     await run(() => app.actions.openPanel('learn'));
     await run(() => screen.getByRole('button', { name: /^Glossary/ }).click());
-    expect(listed()).toHaveLength(TERMS.length);
+    expect(listed()).toHaveLength(GLOSSARY_TERMS.length);
     const filter = (value: string): string[] => {
       fireEvent.change(screen.getByRole('searchbox', { name: says.filter }), { target: { value } });
       return listed();
@@ -56,10 +55,10 @@ describe('the panel', () => {
     expect(filter('timestamp')).toEqual(['Last write wins (LWW)']);
     expect(filter('lost write')).toEqual(['Last write wins (LWW)']);
     expect(filter('(((')).toEqual([]);
-    expect(screen.getByText(says.found({ n: 0, of: TERMS.length }))).toBeVisible();
+    expect(screen.getByText(says.found({ n: 0, of: GLOSSARY_TERMS.length }))).toBeVisible();
   });
 
-  it('opens the run of each entry', async () => {
+  it('opens each entry’s example run', async () => {
     const { house, app, run } = await openPage();
     for (const [term, [name, , example]] of Object.entries(ENTRIES)) {
       await run(() => app.actions.openPanel('glossary'));
@@ -80,37 +79,40 @@ describe('the panel', () => {
   });
 
   it.each(['en', 'hi-Latn', 'hi'] as const)(
-    'says in %s what to watch in each run',
+    'has a what-to-watch hint in %s for exactly the entries with an example',
     async (language) => {
       const { entries } = await loadGlossary(language);
-      const without = TERMS.filter((term) => entries[term][2] === undefined);
-      expect(without).toEqual(TERMS.filter((term) => !ENTRIES[term][2]));
+      const without = GLOSSARY_TERMS.filter((term) => entries[term][2] === undefined);
+      expect(without).toEqual(GLOSSARY_TERMS.filter((term) => !ENTRIES[term][2]));
     },
   );
 
-  it('names each entry as its term is spelled on the screens', () => {
-    const odd = TERMS.filter((term) => findTerms(ENTRIES[term][0])[0]?.term !== term);
-    // By themselves these are everyday words.
+  it('gives each entry a name that term detection maps back to that entry', () => {
+    const odd = GLOSSARY_TERMS.filter((term) => findTerms(ENTRIES[term][0])[0]?.term !== term);
+    // These two are everyday words, so they are not detected without context.
     expect(odd).toEqual(['term', 'log']);
   });
 });
 
-describe('a term', () => {
-  it.each(['en', 'hi'] as const)('is a link once on a screen, in %s', async (language) => {
-    const { app, run } = await openPage(language);
-    const page = screen.getByRole('main');
-    expect(linksIn(page)).toEqual(
-      expect.arrayContaining(['availability', 'consistency', 'latency']),
-    );
-    await run(() => app.actions.openPanel('cap'));
-    const panel = screen.getByRole('dialog');
-    const links = linksIn(panel);
-    expect(links).toEqual(expect.arrayContaining(['cp', 'ap']));
-    expect(links).toEqual([...new Set(links)]);
-    expect(document.querySelector(':is(button, label, summary, a) a[data-term]')).toBeNull();
-  });
+describe('a glossary term in the UI', () => {
+  it.each(['en', 'hi'] as const)(
+    'is linked at most once per panel and never inside a control, in %s',
+    async (language) => {
+      const { app, run } = await openPage(language);
+      const page = screen.getByRole('main');
+      expect(linksIn(page)).toEqual(
+        expect.arrayContaining(['availability', 'consistency', 'latency']),
+      );
+      await run(() => app.actions.openPanel('cap'));
+      const panel = screen.getByRole('dialog');
+      const links = linksIn(panel);
+      expect(links).toEqual(expect.arrayContaining(['cp', 'ap']));
+      expect(links).toEqual([...new Set(links)]);
+      expect(document.querySelector(':is(button, label, summary, a) a[data-term]')).toBeNull();
+    },
+  );
 
-  it('opens its entry over a panel, which stays as it was, and Escape returns to the link', async () => {
+  it('opens its entry above the current panel, and Escape returns focus to the link', async () => {
     const { house, app, run } = await openPage();
     const { interview } = await loadLearn('en');
     await run(() => app.actions.openPanel('interview'));
@@ -133,7 +135,7 @@ describe('a term', () => {
     expect(link).toHaveFocus();
   });
 
-  it('holds time and the page’s keys while its entry is open, and links other terms there', async () => {
+  it('pauses playback and shortcuts while its entry is open, and the entry links other terms', async () => {
     const { house } = await openPage();
     await userEvent.click(screen.getByRole('link', { name: 'Availability' }));
     const dialog = await entry(/^Availability/);
@@ -149,10 +151,10 @@ describe('a term', () => {
     house.until((state) => state.playhead > playhead);
   });
 
-  it('leaves a lesson at its step, and Enter leads on after a pointer has opened it', async () => {
+  it('does not advance a lesson when clicked, and Enter advances it again after the entry closes', async () => {
     const { run, player } = await openPage();
     const { lessons } = await loadLearn('en');
-    // A step with a term, and with nothing to play.
+    // Finds a step that contains a glossary term and plays nothing.
     const [stop] = LESSONS.flatMap((lesson) =>
       lesson.steps.flatMap(({ say, plays, bet, exercise }, step) => {
         const text = (lessons as Record<string, Record<string, string>>)[lesson.id]![say!]!;
@@ -172,7 +174,7 @@ describe('a term', () => {
     expect(player.store.getState().step).toBe(stop!.step + 1);
   });
 
-  it('is no link in a user’s own lesson', async () => {
+  it('is not linked in a user-authored lesson', async () => {
     const { run, player } = await openPage();
     const words = { en: { own: 'Each replica has a quorum.' } };
     const lesson = { ...builtInLesson('refuse')!, id: 'own', steps: [{ say: 'own' }], words };
@@ -180,7 +182,7 @@ describe('a term', () => {
     expect(document.querySelector('.lesson-caption')!.innerHTML).toBe(words.en.own);
   });
 
-  it('is no link where it is a name in a user’s own scenario', async () => {
+  it('is not linked when it is the name of a user-authored scenario', async () => {
     const { app, run } = await openPage();
     await run(() => app.actions.showRun(runOf({ scenario: { ...mumbai, name: 'saga' } }), 0));
     await run(() => app.actions.openPanel('model'));

@@ -1,16 +1,16 @@
-/** Whose key it is: the focused control's when the keyboard chose it, else the page's. */
+/** A key goes to the focused control if it was focused by keyboard, otherwise to the page's shortcuts. */
 import { fireEvent, screen } from '@testing-library/react';
 import { userEvent } from '@testing-library/user-event';
 import { describe, expect, it, vi } from 'vitest';
-import { openHouse } from './house.tsx';
+import { renderApp } from './render-app.tsx';
 
 vi.setConfig({ testTimeout: 120_000 });
 
 const button = (name: string | RegExp): HTMLElement => screen.getAllByRole('button', { name })[0]!;
 
-describe('after a press with a pointer', () => {
-  it('Space plays or pauses; it does not pay again', async () => {
-    const house = await openHouse({ free: true });
+describe('after a button is clicked with a pointer', () => {
+  it('Space toggles playback instead of repeating the payment', async () => {
+    const house = await renderApp({ free: true });
     house.settle();
     const user = userEvent.setup();
     await user.click(button('Ravi: pay ₹300'));
@@ -21,23 +21,23 @@ describe('after a press with a pointer', () => {
     expect(house.state().slice.operations).toHaveLength(1);
   });
 
-  it('Space does not open again the panel that was closed', async () => {
-    const house = await openHouse({ free: true });
+  it('Space does not reopen the panel that was just closed', async () => {
+    const house = await renderApp({ free: true });
     house.settle();
     const user = userEvent.setup();
     await user.click(button('Share'));
     expect(screen.getByRole('dialog', { name: 'Share this moment' })).toBeVisible();
     await user.click(button('Close'));
     house.settle();
-    // A screen reader goes on from where it was.
+    // Focus returns to the opener so that screen readers keep their place.
     expect(document.activeElement).toBe(button('Share'));
     await user.keyboard(' ');
     expect(screen.queryByRole('dialog')).toBeNull();
     expect(house.state().playing).toBe(false);
   });
 
-  it('Enter goes on with the opening, whatever was pressed before', async () => {
-    const house = await openHouse();
+  it('Enter advances the opening regardless of which button was clicked', async () => {
+    const house = await renderApp();
     house.until(({ asked }) => asked === 'cut');
     const user = userEvent.setup();
     await user.click(button('Cut it for me'));
@@ -53,16 +53,16 @@ describe('after a press with a pointer', () => {
     house.until(({ beat }) => beat === 'refused');
   });
 
-  it('Enter held down is one press', async () => {
-    const house = await openHouse();
+  it('an auto-repeated Enter does not advance the opening', async () => {
+    const house = await renderApp();
     house.until(({ asked }) => asked === 'cut');
     fireEvent.keyDown(document.body, { key: 'Enter', repeat: true });
     expect(house.state().asked).toBe('cut');
   });
 });
 
-it('a control chosen by keyboard keeps Space and Enter', async () => {
-  const house = await openHouse({ free: true });
+it('Space activates a control focused by keyboard instead of toggling playback', async () => {
+  const house = await renderApp({ free: true });
   house.settle();
   const user = userEvent.setup();
   await user.click(button('Ravi: check the balance'));

@@ -1,45 +1,45 @@
-/** The laboratory: every published number has its words, runs are really made, and one's own numbers hold. */
+/** The laboratory panel: labels for published figures, running experiments, and custom systems. */
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { expect, it, vi } from 'vitest';
-import { EXPERIMENTS, ownExperiment } from '../../src/engine/index.ts';
+import { EXPERIMENTS, customExperiment } from '../../src/engine/index.ts';
 import { laboratoryOf } from '../../src/store/jobs/laboratory.ts';
 import { printedText, subjectText } from '../../src/ui/panels/laboratory/texts.ts';
-import { measure } from '../../src/worker/trial/measure.ts';
-import type { FromTrial, ToTrial } from '../../src/worker/trial/messages.ts';
-import { en as says } from '../../src/words/laboratory/en.ts';
-import { loadLaboratory } from '../../src/words/load-laboratory.ts';
-import { LANGUAGES } from '../../src/words/load.ts';
-import { openHouse } from './house.tsx';
-import type { House } from './house.tsx';
+import { measureExperiment } from '../../src/worker/batch/measure.ts';
+import type { FromTrial, ToTrial } from '../../src/worker/batch/messages.ts';
+import { en as says } from '../../src/i18n/laboratory/en.ts';
+import { loadLaboratory } from '../../src/i18n/load-laboratory.ts';
+import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
+import { renderApp } from './render-app.tsx';
+import type { RenderedApp } from './render-app.tsx';
 
 vi.setConfig({ testTimeout: 120_000 });
 
-/** Makes runs in this process, one message at a time; `next` lets one through. */
-function openBench(house: House) {
-  const asked: ToTrial[] = [];
+/** Runs experiments in-process. `next` delivers one worker message at a time. */
+function openBench(house: RenderedApp) {
+  const requests: ToTrial[] = [];
   let waiting: (() => void)[] = [];
   let closed = 0;
   laboratoryOf(house.theatre.app, (question, hear) => {
-    asked.push(question);
+    requests.push(question);
     let wall = 0;
-    const told: FromTrial[] = [];
+    const output: FromTrial[] = [];
     waiting = [
       () => {
-        // A second passes with every look at the clock: each run is told.
+        // The fake clock advances 1 s per call, so progress is reported after every run.
         if (question.kind === 'measure')
-          measure(
+          measureExperiment(
             question,
-            (one) => told.push(one),
+            (one) => output.push(one),
             () => (wall += 1000),
           );
-        waiting = told.map((one) => () => hear(structuredClone(one)));
+        waiting = output.map((one) => () => hear(structuredClone(one)));
         waiting.shift()?.();
       },
     ];
     return () => void closed++;
   });
   return {
-    asked,
+    asked: requests,
     closed: () => closed,
     next: () => act(() => waiting.shift()?.()),
     left: () => waiting.length,
@@ -48,24 +48,26 @@ function openBench(house: House) {
 
 const open = (title: string): void => void fireEvent.click(screen.getByText(title));
 
-it('has a title, a text and a sentence for every number, in every language', async () => {
-  for (const { id } of LANGUAGES) {
+it('every published figure has a complete, unique label in every language', async () => {
+  for (const { id } of LANGUAGE_CHOICES) {
     const words = await loadLaboratory(id);
     expect(Object.keys(words.experiments)).toEqual(EXPERIMENTS.map((one) => one.id));
     for (const { published } of EXPERIMENTS) {
-      const told = published.map((row) => [
+      const output = published.map((row) => [
         subjectText(words, row),
         'r' in row.subject ? words.quorums(row.subject) : '',
         printedText(words, row, row.value),
       ]);
-      for (const parts of told) expect(parts.join(' ')).not.toMatch(/undefined|NaN|\[object/);
-      // No two rows of a table are about the same.
-      expect(new Set(told.map(([what, quorums]) => `${what}${quorums}`)).size).toBe(told.length);
+      for (const parts of output) expect(parts.join(' ')).not.toMatch(/undefined|NaN|\[object/);
+      // Row labels must be unique within an experiment.
+      expect(new Set(output.map(([what, quorums]) => `${what}${quorums}`)).size).toBe(
+        output.length,
+      );
     }
   }
 });
 
-it('prints numbers as the papers do', () => {
+it('formats published figures as the papers print them', () => {
   const printed = EXPERIMENTS.flatMap(({ published }) =>
     published.map((row) => printedText(says, row, row.value).replace('\u00a0', ' ')),
   );
@@ -74,8 +76,8 @@ it('prints numbers as the papers do', () => {
   );
 });
 
-it('runs the open experiment, beside the paper, until it is over or somebody has enough', async () => {
-  const house = await openHouse({ free: true });
+it('runs the opened experiment to completion and shows its results next to the published ones', async () => {
+  const house = await renderApp({ free: true });
   const bench = openBench(house);
   act(() => house.theatre.app.actions.openPanel('laboratory'));
   await screen.findByRole('dialog', { name: says.title }, { timeout: 60_000 });
@@ -99,8 +101,8 @@ it('runs the open experiment, beside the paper, until it is over or somebody has
   expect(screen.getByRole('button', { name: says.again })).toBeVisible();
 });
 
-it('measures somebody’s own system with the numbers he chose, and stops with the panel', async () => {
-  const house = await openHouse({ free: true });
+it('measures a custom system with the chosen N and W, and stops when the panel closes', async () => {
+  const house = await renderApp({ free: true });
   const bench = openBench(house);
   act(() => house.theatre.app.actions.openPanel('laboratory'));
   await screen.findByRole('dialog', { name: says.title }, { timeout: 60_000 });
@@ -118,26 +120,26 @@ it('measures somebody’s own system with the numbers he chose, and stops with t
   expect(laboratoryOf(house.theatre.app).store.getState().now).toBeNull();
 });
 
-it('knows that a read meets every write where their copies overlap, and not where they need not', () => {
+it('reads are always fresh when R + W > N and often stale when R = W = 1', () => {
   const freshAt = (read: number, write: number): number => {
-    const told: FromTrial[] = [];
+    const output: FromTrial[] = [];
     const experiment = { copies: 3, read, write, disks: 'disk' } as const;
     let looks = 0;
-    // One run is enough: the clock stops whoever would make more.
+    // One run is enough, so the fake clock throws to abort the rest.
     try {
-      measure(
+      measureExperiment(
         { kind: 'measure', experiment },
-        (one) => told.push(one),
+        (one) => output.push(one),
         () => {
           if (looks++ > 1) throw new Error('enough');
           return 0;
         },
       );
     } catch {
-      // As asked.
+      // Expected: the fake clock aborted the batch.
     }
-    const [first] = told;
-    const at = ownExperiment(experiment).published.findIndex(({ row }) => row === 'fresh-0');
+    const [first] = output;
+    const at = customExperiment(experiment).published.findIndex(({ row }) => row === 'fresh-0');
     return (first?.kind === 'measured' && first.measured[at]?.estimate?.value) || 0;
   };
   expect(freshAt(2, 2)).toBe(1);

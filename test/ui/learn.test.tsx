@@ -1,11 +1,11 @@
-/** Around the lessons: ticks, the recap of the beginner's path, and short addresses. */
+/** Lesson progress marks, the recap of the beginner's path, and short lesson URLs. */
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
 import type { Lesson } from '../../src/engine/index.ts';
 import { Finished } from '../../src/store/lesson/finished.ts';
 import { CLOSED } from '../../src/store/lesson/progress.ts';
 import { BEGINNER_PATH, builtInLesson } from '../../src/store/lesson/talks.ts';
-import { openClass } from './open-class.ts';
+import { renderLessonApp } from './render-lesson.ts';
 
 const SOON = { timeout: 60_000 };
 const click = (name: string | RegExp) => fireEvent.click(screen.getByRole('button', { name }));
@@ -18,8 +18,8 @@ function forbidden(): never {
 describe('the beginner’s path', () => {
   const [first, second, third] = BEGINNER_PATH as [Lesson, Lesson, Lesson];
 
-  it('ticks a lesson at its end, not in a talk, and resumes at the first unfinished one', async () => {
-    const { app, now, settle, start } = await openClass();
+  it('marks a lesson finished at its last step, except in a talk, and resumes at the first unfinished', async () => {
+    const { app, now, settle, start } = await renderLessonApp();
     await start(first, lastStepOf(first));
     await start(second);
     await start(third, lastStepOf(third), 20);
@@ -34,7 +34,7 @@ describe('the beginner’s path', () => {
     expect(now()).toMatchObject({ lesson: second, step: 0 });
   });
 
-  it('keeps its ticks for the visit where storage is forbidden', () => {
+  it('keeps progress in memory when storage is blocked', () => {
     const finished = new Finished({ getItem: forbidden, setItem: forbidden });
     finished.record({ ...CLOSED, lesson: first, step: lastStepOf(first) });
     expect([finished.has(first), finished.has(second)]).toEqual([true, false]);
@@ -43,8 +43,8 @@ describe('the beginner’s path', () => {
   it.each([
     ['Try the interview questions', { panel: 'interview', lesson: { of: 'likes' } }],
     [/^Next lesson/, { panel: null, lesson: { of: 'boards', step: 0 } }],
-  ])('ends in a recap that offers: %s', async (name, then) => {
-    const { house, settle, start } = await openClass();
+  ])('ends with a recap that offers the action %s', async (name, then) => {
+    const { house, settle, start } = await renderLessonApp();
     await start(third, lastStepOf(third));
     click('Recap');
     const recap = within(await screen.findByRole('dialog', { name: 'Recap' }, SOON));
@@ -54,16 +54,19 @@ describe('the beginner’s path', () => {
   });
 });
 
-describe('a short address', () => {
-  it.each(['pending-4', 'Pending-4'])('typed as #%s opens that task unsolved', async (fragment) => {
-    const { house, now } = await openClass({ fragment });
+describe('a short lesson URL', () => {
+  it.each(['pending-4', 'Pending-4'])('#%s opens that exercise unsolved', async (fragment) => {
+    const { house, now } = await renderLessonApp({ fragment });
     expect(now()).toMatchObject({ lesson: builtInLesson('pending'), step: 3, solution: null });
     expect(now().live?.conduct.foul).toBeNull();
     expect(house.state().notice).toBeNull();
   });
 
-  it.each(['pending-0', 'pending-99', 'later-1'])('typed as #%s is refused', async (fragment) => {
-    const { house } = await openClass({ fragment });
-    expect(house.state()).toMatchObject({ lesson: null, notice: { key: 'link' } });
-  });
+  it.each(['pending-0', 'pending-99', 'later-1'])(
+    '#%s is rejected as an invalid link',
+    async (fragment) => {
+      const { house } = await renderLessonApp({ fragment });
+      expect(house.state()).toMatchObject({ lesson: null, notice: { key: 'link' } });
+    },
+  );
 });

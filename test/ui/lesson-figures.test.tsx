@@ -1,14 +1,13 @@
-/** A lesson's figures on the page. */
 import { fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it, vi } from 'vitest';
 import { builtInLesson } from '../../src/store/lesson/talks.ts';
-import { openClass } from './open-class.ts';
+import { renderLessonApp } from './render-lesson.ts';
 
 vi.setConfig({ testTimeout: 180_000 });
 
-describe('a figure', () => {
+describe('a lesson figure', () => {
   const reveal = async (id: string, step: number) => {
-    const { start, skip, settle } = await openClass();
+    const { start, skip, settle } = await renderLessonApp();
     await start(builtInLesson(id)!, step);
     expect(screen.queryByRole('figure')).toBeNull();
     fireEvent.click(screen.getByRole('button', { name: 'Just show me' }));
@@ -17,7 +16,7 @@ describe('a figure', () => {
     return screen.getByRole('figure');
   };
 
-  it('appears only once the bet is over, and shows both reads before both writes', async () => {
+  it('appears only after the prediction is revealed and shows both reads before both writes', async () => {
     const rows = within(await reveal('lock', 2)).getAllByRole('rowheader');
     expect(rows.map(({ textContent }) => textContent)).toEqual([
       'Asha reads ₹600',
@@ -28,14 +27,14 @@ describe('a figure', () => {
     expect(screen.queryByText(/no read has returned the stale value/)).toBeNull();
   });
 
-  it('marks what is the same in both worlds', async () => {
+  it('marks the steps that are identical in both executions', async () => {
     const figure = await reveal('beat', 3);
     expect(figure).toHaveTextContent(/World 1.*Mumbai ₹100.*Delhi ₹500.*stale.*World 2/);
     const marks = within(figure).getAllByText('the same');
     expect(marks.map(({ style }) => style.gridColumn)).toEqual(['5', '7']);
   });
 
-  it('comes with the reason why a stale balance is no violation', async () => {
+  it('is accompanied by a note that an unread stale value is not a violation', async () => {
     expect(await reveal('refuse', 3)).toHaveTextContent(/Ravi reaches 1, needs 3.*Failed/);
     expect(screen.getByText(/no read has returned the stale value/)).toBeInTheDocument();
   });

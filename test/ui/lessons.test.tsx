@@ -1,19 +1,19 @@
-/** Lessons on the page: walked to their ends, bet on, solved by hand, opened by link, and made. */
+/** Lessons in the real app: walkthroughs, predictions ("bets"), exercises, links and authoring. */
 import { act, cleanup, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it, vi } from 'vitest';
 import { LESSONS } from '../../src/engine/index.ts';
-import { LANGUAGES, encodeLink } from '../../src/share/link.ts';
-import { keptDraft } from '../../src/store/lesson/kept.ts';
+import { LINK_LANGUAGES, encodeLink } from '../../src/share/link.ts';
+import { loadLessonDraft } from '../../src/store/lesson/draft-storage.ts';
 import { fragmentOf } from '../../src/store/lesson/links.ts';
-import { draftOf } from '../../src/store/lesson/maker.ts';
+import { lessonDraftOf } from '../../src/store/lesson/maker.ts';
 import { builtInLesson, stopsOf } from '../../src/store/lesson/talks.ts';
-import { SYSTEMS } from '../../src/store/run/systems.ts';
-import { SHOWN_BY } from '../../src/ui/panels/learn/interview-panel.tsx';
-import { loadLearn } from '../../src/words/load-learn.ts';
+import { BUILT_IN_NAMES } from '../../src/store/run/systems.ts';
+import { INTERVIEW_DEMOS } from '../../src/ui/panels/learn/interview-panel.tsx';
+import { loadLearn } from '../../src/i18n/load-learn.ts';
 
 import { EXAMPLE, lessonOf } from '../lesson/example.ts';
 import solutions from '../lesson/solutions.json' with { type: 'json' };
-import { oneButton, openClass } from './open-class.ts';
+import { lessonMainButton, renderLessonApp } from './render-lesson.ts';
 import { ISLAND, ms, pay, runOf } from './runs.ts';
 
 vi.setConfig({ testTimeout: 180_000 });
@@ -27,61 +27,64 @@ const press = (key: string) => fireEvent.keyDown(document.activeElement!, { key 
 
 const pending = builtInLesson('pending')!;
 
-describe('each lesson is walked to its end, and every option is chosen once', () => {
+describe('stepping through a lesson and choosing every answer option', () => {
   const cases = LESSONS.flatMap((lesson, index) =>
-    LANGUAGES.map((language) => ({ lesson, language, id: lesson.id })).filter(
+    LINK_LANGUAGES.map((language) => ({ lesson, language, id: lesson.id })).filter(
       (_, which) =>
         PROVE || (which === index % 3 && ['pending', 'beat', 'down'].includes(lesson.id)),
     ),
   );
 
-  it.each(cases)('$id in $language', async ({ lesson, language }) => {
-    const { house, now, settle, skip, start, says } = await openClass({ language });
-    const words = (says.lessons as Record<string, Record<string, string>>)[lesson.id]!;
-    await start(lesson);
-    const heard = new Set<string>();
-    const hear = () => {
-      heard.add(now().lesson!.steps[now().step]!.say!);
-      expect(said()).not.toMatch(/[{}…]/);
-      expect(said()).not.toContain(says.lesson.otherwise);
-    };
-    while (now().lesson === lesson && house.state().panel === null) {
-      const { step, phase } = now();
-      const { bet, say } = lesson.steps[step]!;
-      expect(said()).toContain(words[say!]!.split('{')[0]);
-      hear();
-      for (const [index, option] of (bet?.options ?? []).entries()) {
-        if (index > 0) await start(lesson, step);
-        const group = screen.getByRole('group', { name: words[bet!.ask!]! });
-        fireEvent.click(
-          within(group).getByRole('button', { name: `${index + 1} ${words[option.say!]}` }),
-        );
-        fireEvent.click(oneButton());
-        skip();
-        const [right] = now().marks[step]!.right;
-        expect(said()).toContain(words[bet!.ask!]);
-        expect(said()).toContain(`${says.bet.runSays}: ${words[bet!.options[right!]!.say!]}`);
-        expect(said()).toContain(index === right ? says.bet.right : words[option.reply!]);
-        if (index === right) expect(said()).toContain(words[option.why!]);
+  it.each(cases)(
+    'shows the right text at every step of $id in $language',
+    async ({ lesson, language }) => {
+      const { house, now, settle, skip, start, says } = await renderLessonApp({ language });
+      const words = (says.lessons as Record<string, Record<string, string>>)[lesson.id]!;
+      await start(lesson);
+      const heard = new Set<string>();
+      const hear = () => {
+        heard.add(now().lesson!.steps[now().step]!.say!);
+        expect(said()).not.toMatch(/[{}…]/);
+        expect(said()).not.toContain(says.lesson.otherwise);
+      };
+      while (now().lesson === lesson && house.state().panel === null) {
+        const { step, phase } = now();
+        const { bet, say } = lesson.steps[step]!;
+        expect(said()).toContain(words[say!]!.split('{')[0]);
         hear();
+        for (const [index, option] of (bet?.options ?? []).entries()) {
+          if (index > 0) await start(lesson, step);
+          const group = screen.getByRole('group', { name: words[bet!.ask!]! });
+          fireEvent.click(
+            within(group).getByRole('button', { name: `${index + 1} ${words[option.say!]}` }),
+          );
+          fireEvent.click(lessonMainButton());
+          skip();
+          const [right] = now().marks[step]!.right;
+          expect(said()).toContain(words[bet!.ask!]);
+          expect(said()).toContain(`${says.bet.runSays}: ${words[bet!.options[right!]!.say!]}`);
+          expect(said()).toContain(index === right ? says.bet.right : words[option.reply!]);
+          if (index === right) expect(said()).toContain(words[option.why!]);
+          hear();
+        }
+        if (!bet && phase === 'waiting') fireEvent.click(lessonMainButton());
+        skip();
+        if (now().step === step) fireEvent.click(lessonMainButton());
+        await settle();
       }
-      if (!bet && phase === 'waiting') fireEvent.click(oneButton());
-      skip();
-      if (now().step === step) fireEvent.click(oneButton());
-      await settle();
-    }
-    expect([...heard]).toEqual(lesson.steps.map(({ say }) => say));
-  });
+      expect([...heard]).toEqual(lesson.steps.map(({ say }) => say));
+    },
+  );
 });
 
-describe('a bet', () => {
-  it('holds time, takes a digit and Enter, and is then held against other delays', async () => {
-    const { house, now, settle, start } = await openClass({ seeds: true });
+describe('a lesson prediction', () => {
+  it('pauses time, accepts a digit and Enter, then checks the result against 20 seeds', async () => {
+    const { house, now, settle, start } = await renderLessonApp({ seeds: true });
     await start(pending, 2);
     press(' ');
     house.settle();
     expect(house.state().playhead).toBe(ms(1000));
-    expect(oneButton()).toHaveTextContent('Just show me');
+    expect(lessonMainButton()).toHaveTextContent('Just show me');
     press('1');
     expect(button('1 ₹600, as before')).toHaveAttribute('aria-pressed', 'true');
     expect(house.state().run.interventions).toHaveLength(3);
@@ -94,8 +97,8 @@ describe('a bet', () => {
     );
   });
 
-  it('refuses hands meanwhile, and says whose turn it is', async () => {
-    const { house, app, start, says } = await openClass();
+  it('blocks user interventions with a notice until the lesson is left', async () => {
+    const { house, app, start, says } = await renderLessonApp();
     await start(pending);
     act(() => app.actions.cut(['airoli']));
     expect(house.state().notice).toEqual({ key: 'told', parameters: { story: says.lesson.led } });
@@ -108,9 +111,9 @@ describe('a bet', () => {
   });
 });
 
-describe('an exercise', () => {
-  it('is solved by hand, and no longer once that is undone', async () => {
-    const { settle, start } = await openClass();
+describe('a lesson exercise', () => {
+  it('is solved by the user’s interventions and becomes unsolved after undo', async () => {
+    const { settle, start } = await renderLessonApp();
     await start(builtInLesson('refuse')!, 4);
     const line = () => screen.getByRole('listitem').textContent;
     expect(line()).toBe('Not met: Replicas on the largest side: 5 (goal: at most 2)');
@@ -127,8 +130,10 @@ describe('an exercise', () => {
     expect(screen.queryByText('Solved.')).toBeNull();
   });
 
-  it('is judged again for whoever opens a solution, and not solved by what it forbids', async () => {
-    const { app, now, settle, says } = await openClass({ fragment: solutions['pending twice'] });
+  it('re-checks a solution opened from a link and rejects one that changes the seed', async () => {
+    const { app, now, settle, says } = await renderLessonApp({
+      fragment: solutions['pending twice'],
+    });
     expect(screen.getByText('Solved.')).toBeVisible();
     const { run, playhead } = now().solution!;
     const forged = { run: { ...run, seed: 8 }, playhead };
@@ -139,13 +144,13 @@ describe('an exercise', () => {
     expect(screen.queryByText('Solved.')).toBeNull();
   });
 
-  it('is not solved by what holds only while an answer is on its way', async () => {
+  it('is not solved by a goal that holds only while a reply is in flight', async () => {
     const run = runOf({
       mode: 'cp',
       interventions: [pay(ms(1100), 'asha', 200), pay(ms(1500), 'asha', 200)],
     });
     const fragment = fragmentOf({ lesson: pending, step: 3 }, { run, playhead: ms(1570) });
-    const { now } = await openClass({ fragment });
+    const { now } = await renderLessonApp({ fragment });
     expect(now().live).toMatchObject({
       readings: { 'asha.taken': 400, 'asha.told': 200 },
       conduct: { foul: null },
@@ -157,26 +162,26 @@ describe('an exercise', () => {
     [15, /^Too early/],
     [40, /^₹200 was taken, and she sees Pending/],
     [200, /^She was told Paid/],
-  ])('says what came of a cut %i ms after her tap', async (after, note) => {
+  ])('explains the outcome of a partition %i ms after Asha’s payment', async (after, note) => {
     const cut = { kind: 'cut' as const, at: ms(1100 + after), fibres: ISLAND };
     const run = runOf({ mode: 'cp', interventions: [pay(ms(1100), 'asha', 200), cut] });
-    await openClass({
+    await renderLessonApp({
       fragment: fragmentOf({ lesson: pending, step: 3 }, { run, playhead: ms(2500) }),
     });
     expect(said()).toMatch(note);
   });
 
-  it('plays its own acts first for whoever opens its step by a link', async () => {
-    const { now } = await openClass({
+  it('plays its setup interventions first when opened from a link', async () => {
+    const { now } = await renderLessonApp({
       fragment: fragmentOf({ lesson: builtInLesson('down')!, step: 6 }),
     });
     expect(now().phase).toBe('playing');
   });
 
-  it('without a solution is done when the page has tried all settings', async () => {
-    const { house, settle, start } = await openClass();
+  it('with no solution completes once all settings have been tried', async () => {
+    const { house, settle, start } = await renderLessonApp();
     await start(builtInLesson('quorum')!, 5);
-    expect(oneButton()).toHaveTextContent('Skip');
+    expect(lessonMainButton()).toHaveTextContent('Skip');
     click('Try all 25');
     const panel = await screen.findByRole('dialog', { name: 'All settings' }, SOON);
     await settle();
@@ -184,11 +189,11 @@ describe('an exercise', () => {
     fireEvent.click(within(panel).getByRole('button', { name: /^W\s4 R\s1/ }));
     await settle();
     expect(house.state().run.settings.map(({ value }) => value)).toEqual([4, 1]);
-    expect(oneButton()).toHaveTextContent('Next');
+    expect(lessonMainButton()).toHaveTextContent('Next');
   });
 
-  it('to beat the theorem says what each answer loses', async () => {
-    const { start } = await openClass();
+  it('on beating CAP shows which property each pair of replies loses', async () => {
+    const { start } = await renderLessonApp();
     await start(builtInLesson('beat')!, 4);
     const answer = (who: string, name: string) =>
       fireEvent.click(
@@ -211,38 +216,38 @@ describe('an exercise', () => {
     expect(screen.getByText('None keeps both C and A.')).toBeVisible();
   });
 
-  it('plays such answers on the map, in either world, and keeps them in the link', async () => {
-    const { house, app, start } = await openClass();
+  it('on beating CAP replays the chosen replies in both executions and stores them in the link', async () => {
+    const { house, app, start } = await renderLessonApp();
     await start(builtInLesson('beat')!, 4);
     click('Paid');
     click('₹100');
-    const told = () => {
+    const outcome = () => {
       house.until(({ playhead, stopAt }) => playhead === stopAt);
       house.settle();
       const { operations, verdict } = house.state().slice;
       return [verdict, ...operations.map(({ data, seen }) => data ?? seen?.data)];
     };
     expect(button(/If Asha does not/)).toHaveAttribute('aria-pressed', 'true');
-    expect(told()).toEqual(['violated', 100]);
+    expect(outcome()).toEqual(['violated', 100]);
     click(/If Asha pays/);
-    expect(told()).toEqual(['ok', 100, 100]);
+    expect(outcome()).toEqual(['ok', 100, 100]);
     act(() => app.save());
     const { fragment } = house.theatre.address;
     cleanup();
-    await openClass({ fragment });
+    await renderLessonApp({ fragment });
     for (const name of ['Paid', '₹100', /If Asha pays/])
       expect(button(name)).toHaveAttribute('aria-pressed', 'true');
   });
 });
 
-describe('a link', () => {
-  it('of a step is the address, and a reload leads back to it', async () => {
-    const first = await openClass();
+describe('a lesson link', () => {
+  it('is saved in the URL and restores the same step after a reload', async () => {
+    const first = await renderLessonApp();
     await first.start(pending, 2, 20);
     act(() => first.app.save());
     const { fragment } = first.house.theatre.address;
     cleanup();
-    const { now } = await openClass({ fragment });
+    const { now } = await renderLessonApp({ fragment });
     expect(now()).toMatchObject({ lesson: pending, step: 2, talk: 20, phase: 'waiting' });
   });
 
@@ -253,36 +258,36 @@ describe('a link', () => {
     ],
     [EXAMPLE.replace(/"is", 600\]\],\s+"reply"/, '">=", 1]], "reply"'), /Right in this run: 2/],
   ])(
-    'of a bet without exactly one right option is refused, with the readings',
+    'is rejected, with an explanation, if a prediction does not have exactly one correct option',
     async (text, why) => {
-      await openClass({ fragment: fragmentOf({ lesson: lessonOf(text), step: 0 }) });
+      await renderLessonApp({ fragment: fragmentOf({ lesson: lessonOf(text), step: 0 }) });
       expect(screen.getByRole('alert')).toHaveTextContent(why);
     },
   );
 
-  it('of a lesson that this page does not have says so, and leaves its run', async () => {
+  it('to an unknown lesson shows an error that can be dismissed', async () => {
     const link = encodeLink({
       run: runOf({}),
       playhead: 0,
       lesson: { of: 'later', step: 0, talk: 0 },
     });
-    const { house } = await openClass({ fragment: link.ok ? link.value : '' });
+    const { house } = await renderLessonApp({ fragment: link.ok ? link.value : '' });
     await screen.findByText(/no lesson called “later”/, {}, SOON);
-    fireEvent.click(oneButton());
+    fireEvent.click(lessonMainButton());
     expect(house.state().lesson).toBeNull();
   });
 
-  it('whose caption is untrue of its run says that, with the readings', async () => {
+  it('whose caption contradicts its run shows a warning with the actual readings', async () => {
     const lesson = lessonOf(EXAMPLE.replace('"15 ms"', '"40 ms"'));
-    await openClass({ fragment: fragmentOf({ lesson, step: 1 }) });
+    await renderLessonApp({ fragment: fragmentOf({ lesson, step: 1 }) });
     expect(said()).toMatch(
       /sees ₹400.*This run came out otherwise\. Asha’s payment: Pending · Ravi sees: ₹400/,
     );
   });
 });
 
-it('a teacher makes a lesson of her run, and a pupil opens it in another language', async () => {
-  const { house, app, settle } = await openClass();
+it('a lesson authored from a run can be shared by link and opened in another language', async () => {
+  const { house, app, settle } = await renderLessonApp();
   const interventions = [
     { kind: 'cut' as const, at: ms(1600), fibres: ISLAND },
     pay(ms(9000), 'asha', 400),
@@ -318,24 +323,24 @@ it('a teacher makes a lesson of her run, and a pupil opens it in another languag
   expect(await screen.findByLabelText('Title', {}, SOON)).toHaveValue('<b>South</b> {x}');
   expect(house.state().run.interventions).toEqual(interventions);
   const { run } = house.state();
-  expect(keptDraft(app.storage, run)).toEqual(draftOf(app, run).getState());
-  expect(keptDraft(app.storage, { ...run, seed: run.seed + 1 })).toBeNull();
+  expect(loadLessonDraft(app.storage, run)).toEqual(lessonDraftOf(app, run).getState());
+  expect(loadLessonDraft(app.storage, { ...run, seed: run.seed + 1 })).toBeNull();
   cleanup();
 
-  const pupil = await openClass({ fragment, language: 'hi' });
+  const pupil = await renderLessonApp({ fragment, language: 'hi' });
   expect(button(/^<b>South<\/b> \{x\}/)).toBeVisible();
   click('काटिए: साउथ मुंबई');
   pupil.skip();
   click('आगे');
   await pupil.settle();
   click(/पेमेंट हुआ$/);
-  fireEvent.click(oneButton());
+  fireEvent.click(lessonMainButton());
   pupil.skip();
   expect(said()).toMatch(/नतीजा: फ़ेल.*Two of five cannot decide/);
 });
 
-it('a lesson’s acts can be added and removed in its form', async () => {
-  const { house, app, settle } = await openClass();
+it('the lesson editor adds and removes interventions', async () => {
+  const { house, app, settle } = await renderLessonApp();
   act(() => app.actions.openPanel('maker'));
   const add = within(await screen.findByRole('group', { name: 'Add an action' }, SOON));
   for (const name of [
@@ -361,8 +366,8 @@ it('a lesson’s acts can be added and removed in its form', async () => {
   expect(screen.getByRole('alert')).toHaveTextContent('also holds before anybody has asked');
 });
 
-it('a clicker leads through a talk, from the definitions and from lesson to lesson to the card', async () => {
-  const { house, now, settle } = await openClass();
+it('PageDown steps through a talk from the definitions, via every lesson step, to the summary card', async () => {
+  const { house, now, settle } = await renderLessonApp();
   act(() => house.theatre.app.actions.openPanel('hall'));
   fireEvent.click(await screen.findByLabelText('10 min', {}, SOON));
   click('Start on the projector');
@@ -383,12 +388,12 @@ it('a clicker leads through a talk, from the definitions and from lesson to less
   const card = await screen.findByRole('dialog', { name: 'C, A, P on one card' }, SOON);
   const linked = [...card.querySelectorAll('.learn-chose button')];
   const named = Object.keys((await loadLearn('en')).card.chose);
-  expect(linked).toHaveLength(named.filter((name) => SYSTEMS.includes(name)).length);
+  expect(linked).toHaveLength(named.filter((name) => BUILT_IN_NAMES.includes(name)).length);
 });
 
-it('an interview question keeps our answer back, and leads to a step that exists', async () => {
-  const { house, now, says } = await openClass();
-  for (const [id, say] of Object.values(SHOWN_BY).filter((by) => by.length > 1))
+it('an interview question hides its answer until requested and links to an existing lesson step', async () => {
+  const { house, now, says } = await renderLessonApp();
+  for (const [id, say] of Object.values(INTERVIEW_DEMOS).filter((by) => by.length > 1))
     expect(builtInLesson(id)!.steps.map((step) => step.say)).toContain(say);
   act(() => house.theatre.app.actions.openPanel('interview'));
   const [question, answer] = says.interview.questions.timeout;

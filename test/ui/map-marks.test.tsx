@@ -1,11 +1,11 @@
-/** What the map says of a run: who refuses, who leads, what clients were answered, and which data is shown. */
+/** The map's indicators: unavailable replicas, the leader, client outcomes and the displayed data. */
 import { act, fireEvent, render, screen, within } from '@testing-library/react';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Intervention, Mode, Run } from '../../src/engine/index.ts';
-import { NOTHING_SAVED } from '../../src/store/files/saved.ts';
+import { NOTHING_SAVED } from '../../src/store/persistence/saved.ts';
 import { CLOSED, isBetSettled } from '../../src/store/lesson/progress.ts';
-import type { Progress } from '../../src/store/lesson/progress.ts';
+import type { LessonProgress } from '../../src/store/lesson/progress.ts';
 import { builtInLesson } from '../../src/store/lesson/talks.ts';
 import { initialState } from '../../src/store/run/initial.ts';
 import type { App } from '../../src/store/state/app.ts';
@@ -16,9 +16,9 @@ import { MapStage } from '../../src/ui/map/map-stage.tsx';
 import { createFrameSource } from '../../src/ui/page/map/frame-source.ts';
 import { mapModel } from '../../src/ui/page/map/map-model.ts';
 import { LiveMap } from '../../src/ui/page/map/map-wiring.tsx';
-import { en } from '../../src/words/en.ts';
-import { loadLegendWords } from '../../src/words/load-legend.ts';
-import { LANGUAGES, loadWords } from '../../src/words/load.ts';
+import { en } from '../../src/i18n/en.ts';
+import { loadLegendWords } from '../../src/i18n/load-legend.ts';
+import { LANGUAGE_CHOICES, loadWords } from '../../src/i18n/load.ts';
 import { takePicture } from '../../src/worker/run/picture.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
 import { createStore } from 'zustand/vanilla';
@@ -31,7 +31,7 @@ const CUT: Intervention = {
 const SOON = { timeout: 30_000 };
 const crowd = (size: number) => ({ path: 'crowd.size', value: size });
 
-/** An application that stands still at `until` of a run. */
+/** A stub app frozen at time `until` of a run. */
 function appAt(mode: Mode, more: Partial<Run>, until = 5e6, shown: Partial<State> = {}) {
   const initial = initialState(NOTHING_SAVED, false);
   const run: Run = {
@@ -80,8 +80,8 @@ async function show({ app }: ReturnType<typeof appAt>, language: State['language
   return shell;
 }
 
-describe('a replica that must refuse', () => {
-  test('is marked and says so on the minority side under CP, and nowhere under AP', () => {
+describe('a replica that must refuse requests', () => {
+  test('is marked on the minority side under CP, and never under AP', () => {
     const cp = appAt('cp', { interventions: [CUT] });
     expect(lamps(cp)).toEqual(['refusing', 'refusing', 'running', 'running', 'running']);
     expect(modelOf(cp).signs[1]?.label).toBe('Worli: ₹600, must refuse');
@@ -92,7 +92,7 @@ describe('a replica that must refuse', () => {
     expect(lamps(appAt('ap', { interventions: [CUT] }))).toEqual(ALL_RUNNING);
   });
 
-  test('is marked where crashes leave no majority, with no cable cut', () => {
+  test('is marked when crashes leave no majority, even without a partition', () => {
     const crashes = ['bkc', 'andheri', 'vashi'].map((host): Intervention => ({
       kind: 'crash',
       at: 2e6,
@@ -108,7 +108,7 @@ describe('a replica that must refuse', () => {
     expect(lamps(appAt('cp', { interventions: crashes.slice(1) }))).not.toContain('refusing');
   });
 
-  test('is read-only where R is in reach and W is not', () => {
+  test('is marked read-only if it can reach R replicas but not W', () => {
     const settings = [
       { path: 'services.main.read', value: 1 },
       { path: 'services.main.write', value: 3 },
@@ -121,7 +121,7 @@ describe('a replica that must refuse', () => {
   });
 
   test.each([{ beat: 'ask' }, { beat: 'refused', facts: null }, { betting: true }])(
-    'is not given away while a bet is open: %j',
+    'is not marked while the user’s prediction is still open: %j',
     (bet) => {
       const at = appAt('cp', { interventions: [CUT] });
       expect(lamps(at, bet)).toEqual(ALL_RUNNING);
@@ -130,12 +130,12 @@ describe('a replica that must refuse', () => {
   );
 });
 
-test('a lesson shows who must refuse only once its bet is placed', async () => {
+test('a lesson marks unavailable replicas only after the user’s prediction is placed', async () => {
   const lesson = builtInLesson('pending')!;
   const step = lesson.steps.findIndex(({ bet }) => bet);
   const place = { lesson, step } as unknown as State['lesson'];
   const shell = await show(appAt('cp', { interventions: [CUT] }, 5e6, { lesson: place }));
-  const markedAt = (progress: Partial<Progress>): number => {
+  const markedAt = (progress: Partial<LessonProgress>): number => {
     act(() =>
       shell.screen.setState({ betSettled: isBetSettled({ ...CLOSED, lesson, ...progress }) }),
     );
@@ -146,7 +146,7 @@ test('a lesson shows who must refuse only once its bet is placed', async () => {
   expect(markedAt({ step, phase: 'playing' })).toBe(2);
 });
 
-test('the leader is named with its own term', async () => {
+test('the map labels the leader with its current term', async () => {
   const at = appAt('cp', { interventions: [CUT] });
   const { term } = at.simulation.replicas
     .map(({ slot }) => at.simulation.facts(slot)!)
@@ -158,7 +158,7 @@ test('the leader is named with its own term', async () => {
   ).toBeInTheDocument();
 });
 
-test('background clients stand at their places with the outcome of their last request', async () => {
+test('the map shows background clients at their sites with the outcome of their last request', async () => {
   await show(appAt('cp', { settings: [crowd(12)], interventions: [CUT] }, 8e6));
   const south = await screen.findByRole(
     'img',
@@ -175,7 +175,7 @@ test('background clients stand at their places with the outcome of their last re
   expect(screen.queryByRole('img', { name: /^Queue/ })).toBeNull();
 });
 
-test('a queue is drawn with its measured length', async () => {
+test('the map draws a host’s request queue and labels it with the measured length', async () => {
   const settings = [crowd(200), { path: 'hosts.1.serviceMicros', value: 50_000 }];
   const at = appAt('ap', { settings }, 2e6);
   await show(at);
@@ -194,12 +194,12 @@ test.each([
     'The map shows one wallet. The dashboard judges all 5 wallets.',
   ],
   [{}, undefined],
-])('signs say when they show less than is judged: %j', async (run, note) => {
+])('the map notes when it shows only one of several checked wallets: %j', async (run, note) => {
   await show(appAt('cp', run, 0));
   expect(screen.queryByText(/^The map shows/)?.textContent).toBe(note);
 });
 
-test('messages carry their protocol’s names in slow motion, and not at full speed', () => {
+test('messages are labelled with their protocol names in slow motion but not at full speed', () => {
   const names = (mode: Mode, factor: number) => {
     const speed = { auto: false, factor, because: 'chosen' } as const;
     const { app, simulation } = appAt(mode, { settings: [crowd(12)] }, 0, { speed, playing: true });
@@ -216,7 +216,7 @@ test('messages carry their protocol’s names in slow motion, and not at full sp
   expect(names('cp', 1)).toEqual([]);
 });
 
-test('a value flips when it changes now and then, and not while it keeps changing', () => {
+test('a value label animates occasional changes but not rapid ones', () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const model = modelOf(appAt('cp', {}, 0));
@@ -241,8 +241,8 @@ test('a value flips when it changes now and then, and not while it keeps changin
   ]);
 });
 
-test.each(LANGUAGES)(
-  '$name: the legend draws every mark, and Escape leads back to its button',
+test.each(LANGUAGE_CHOICES)(
+  '$name: the legend shows every symbol, and Escape returns focus to its button',
   async ({ id }) => {
     const { words } = await show(appAt('cp', {}, 0), id);
     const { marks } = await loadLegendWords(id);

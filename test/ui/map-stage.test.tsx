@@ -2,12 +2,12 @@ import { fireEvent, render, screen } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { MUMBAI } from '../../src/atlas/mumbai.ts';
-import { pointAt } from '../../src/view/cable-curve.ts';
-import type { Point } from '../../src/view/geometry.ts';
-import { layOut } from '../../src/view/layout.ts';
-import type { CableModel, MapModel } from '../../src/view/map-model.ts';
-import { straightStroke } from '../../src/view/straight-stroke.ts';
-import { opened } from '../../src/ui/map/late-parts.tsx';
+import { pointOnCable } from '../../src/render/cable-curve.ts';
+import type { Point } from '../../src/render/geometry.ts';
+import { layOut } from '../../src/render/layout.ts';
+import type { CableModel, MapModel } from '../../src/render/map-model.ts';
+import { straightStroke } from '../../src/render/straight-stroke.ts';
+import { opened } from '../../src/ui/map/lazy-parts.tsx';
 import { MapStage } from '../../src/ui/map/map-stage.tsx';
 import type { MapStageProps } from '../../src/ui/map/map-stage.tsx';
 
@@ -54,7 +54,7 @@ const islandStroke = straightStroke(layout.cables, Object.values(layout.nodes), 
 const on = (fibre: string, where: number): Point => {
   const cable = layout.cables.find((one) => one.fibre === fibre);
   if (!cable) throw new Error(`no cable ${fibre}`);
-  return pointAt(cable, where);
+  return pointOnCable(cable, where);
 };
 
 beforeEach(() => {
@@ -92,7 +92,7 @@ const between = (from: Point, to: Point): Point[] =>
 
 const islandLine = islandStroke ? between(islandStroke.from, islandStroke.to) : [];
 
-test('signs, cables and people have names; signs and cables are buttons', () => {
+test('replicas and links are labelled buttons, and clients are labelled images', () => {
   show();
 
   for (const name of Object.values(NAMES)) {
@@ -105,7 +105,7 @@ test('signs, cables and people have names; signs and cables are buttons', () => 
   expect(screen.getByRole('img', { name: 'Ravi at Andheri' })).toBeInTheDocument();
 });
 
-test('a straight drag across three cables previews and then cuts exactly these', () => {
+test('dragging across three links previews the partition and then cuts exactly those links', () => {
   const onStrokeStart = vi.fn();
   const onStrokePreview = vi.fn();
   const onStrokeEnd = vi.fn();
@@ -128,7 +128,7 @@ test('a straight drag across three cables previews and then cuts exactly these',
   expect(where).toHaveLength(3);
 });
 
-test('the bubble says what the stroke would do and goes with it', () => {
+test('a bubble previews the resulting groups during a drag and disappears on release', () => {
   show({
     bubble: ({ groups }) =>
       groups.length > 1
@@ -144,7 +144,7 @@ test('the bubble says what the stroke would do and goes with it', () => {
   expect(screen.queryByText('2 copies')).not.toBeInTheDocument();
 });
 
-test('drawn back over its cables the stroke cuts nothing', () => {
+test('dragging back across the same links cancels the cut', () => {
   const onStrokeEnd = vi.fn();
   const onStrokeCancel = vi.fn();
   show({ onStrokeEnd, onStrokeCancel });
@@ -156,7 +156,7 @@ test('drawn back over its cables the stroke cuts nothing', () => {
   expect(onStrokeCancel).toHaveBeenCalledTimes(1);
 });
 
-test('Escape cancels a stroke, and so does a second finger', () => {
+test('Escape or a second finger cancels a cut gesture', () => {
   const onStrokeEnd = vi.fn();
   const onStrokeCancel = vi.fn();
   show({ onStrokeEnd, onStrokeCancel });
@@ -175,7 +175,7 @@ test('Escape cancels a stroke, and so does a second finger', () => {
   expect(onStrokeEnd).not.toHaveBeenCalled();
 });
 
-test('a finger near the side edge belongs to the system, a mouse does not', () => {
+test('a drag from the side edge is ignored for touch but starts a cut for the mouse', () => {
   const onStrokeStart = vi.fn();
   show({ onStrokeStart });
   const line = between({ x: 20, y: 300 }, { x: 300, y: 330 });
@@ -188,7 +188,7 @@ test('a finger near the side edge belongs to the system, a mouse does not', () =
   expect(onStrokeStart).toHaveBeenCalledTimes(1);
 });
 
-test('no strokes while drawing is switched off', () => {
+test('dragging does not start a cut while drawing is disabled', () => {
   const onStrokeStart = vi.fn();
   show({ onStrokeStart, canDraw: false });
 
@@ -197,7 +197,7 @@ test('no strokes while drawing is switched off', () => {
   expect(onStrokeStart).not.toHaveBeenCalled();
 });
 
-test('a cable that is cut already is not cut again', () => {
+test('a drag skips links that are already cut', () => {
   const onStrokeEnd = vi.fn();
   show({ model: modelWith({ harbour: 'cut' }), onStrokeEnd });
 
@@ -207,7 +207,7 @@ test('a cable that is cut already is not cut again', () => {
   expect(onStrokeEnd.mock.lastCall?.[0].toSorted()).toEqual(['dadar-sion-rail', 'mahim-causeway']);
 });
 
-test('a tap within reach of a cable picks it, a tap in the open sea does not', () => {
+test('a tap near a link selects it, and a tap on empty map does not', () => {
   const onCable = vi.fn();
   show({ onCable });
   const { x, y } = on('harbour', 300);
@@ -221,7 +221,7 @@ test('a tap within reach of a cable picks it, a tap in the open sea does not', (
   expect(onCable).toHaveBeenCalledTimes(1);
 });
 
-test('by keyboard: Enter on a cable offers its action, Enter again does it, Escape leaves', async () => {
+test('Enter on a link offers its action, a second Enter runs it, and Escape dismisses it', async () => {
   const user = userEvent.setup();
   const act = vi.fn();
   await opened.load();
@@ -240,7 +240,7 @@ test('by keyboard: Enter on a cable offers its action, Enter again does it, Esca
   expect(act).toHaveBeenCalledTimes(1);
 });
 
-test('focus on a sign fades those it cannot reach, and only those', () => {
+test('focusing a replica dims exactly the replicas that it cannot reach', () => {
   const onHostFocus = vi.fn();
   show({ model: modelWith(CUT), onHostFocus });
   const faded = (): string[] =>
@@ -261,7 +261,7 @@ test('focus on a sign fades those it cannot reach, and only those', () => {
   expect(faded()).toEqual([]);
 });
 
-test('chips say who can do what, the counter how many were reached', () => {
+test('renders each side’s name, replica count and status, and the quorum counter', () => {
   show({
     model: {
       ...modelWith(CUT),
@@ -302,7 +302,7 @@ test('chips say who can do what, the counter how many were reached', () => {
     expect(screen.getByText(text)).toBeInTheDocument();
 });
 
-test('a changed value flips the digits that differ and no others', () => {
+test('a changed value animates only the digits that differ', () => {
   const { rerender, container } = show();
   expect(container.querySelectorAll('.map-flip')).toHaveLength(0);
 

@@ -2,7 +2,7 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
 import { MUMBAI } from '../../src/atlas/mumbai.ts';
-import type { MapModel } from '../../src/view/map-model.ts';
+import type { MapModel } from '../../src/render/map-model.ts';
 import { MapStage } from '../../src/ui/map/map-stage.tsx';
 
 const MODEL: MapModel = {
@@ -35,16 +35,19 @@ const MODEL: MapModel = {
 test.each([
   ['wide', { width: 704, height: 660 }, 14_000],
   ['phone', { width: 390, height: 420 }, 12_000],
-])('without a window the %s first frame is whole, and small', async (kind, size, gzipped) => {
-  expect(typeof window).toBe('undefined');
-  const { gzipSync } = await import('node:zlib');
+])(
+  'the %s map renders completely without a window and fits its gzip budget',
+  async (kind, size, gzipped) => {
+    expect(typeof window).toBe('undefined');
+    const { gzipSync } = await import('node:zlib');
 
-  const html = renderToStaticMarkup(<MapStage model={MODEL} label="Map" initialSize={size} />);
+    const html = renderToStaticMarkup(<MapStage model={MODEL} label="Map" initialSize={size} />);
 
-  expect(html).toContain(`map-${kind}`);
-  expect(html.match(/class="map-sign"/g)).toHaveLength(5);
-  expect(html.match(/map-cable-normal/g)).toHaveLength(7);
-  expect(html.match(/class="map-person"/g)).toHaveLength(2);
-  expect(html).not.toMatch(/NaN|undefined|Infinity/);
-  expect(gzipSync(html).length).toBeLessThan(gzipped);
-});
+    expect(html).toContain(`map-${kind}`);
+    expect(html.match(/class="map-sign"/g)).toHaveLength(5);
+    expect(html.match(/map-cable-normal/g)).toHaveLength(7);
+    expect(html.match(/class="map-person"/g)).toHaveLength(2);
+    expect(html).not.toMatch(/NaN|undefined|Infinity/);
+    expect(gzipSync(html).length).toBeLessThan(gzipped);
+  },
+);

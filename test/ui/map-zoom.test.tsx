@@ -1,17 +1,17 @@
-/** Hands that move the map, by its handles: wheel, two fingers, keys' focus, and the way back. */
+/** Zooming and panning the map by wheel, pinch and keyboard focus, and resetting the view. */
 import { act, fireEvent, render, screen } from '@testing-library/react';
 import { useLayoutEffect, useState } from 'react';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { MUMBAI } from '../../src/atlas/mumbai.ts';
-import { distance, mix } from '../../src/view/geometry.ts';
-import type { Point } from '../../src/view/geometry.ts';
-import { layOut } from '../../src/view/layout.ts';
-import type { MapLayout } from '../../src/view/layout.ts';
-import type { MapModel } from '../../src/view/map-model.ts';
-import { straightStroke } from '../../src/view/straight-stroke.ts';
-import { CLOSEST, WHOLE, zoomed } from '../../src/view/view.ts';
-import type { View } from '../../src/view/view.ts';
-import { zoomedLayout } from '../../src/view/zoomed.ts';
+import { distance, lerpPoint } from '../../src/render/geometry.ts';
+import type { Point } from '../../src/render/geometry.ts';
+import { layOut } from '../../src/render/layout.ts';
+import type { MapLayout } from '../../src/render/layout.ts';
+import type { MapModel } from '../../src/render/map-model.ts';
+import { straightStroke } from '../../src/render/straight-stroke.ts';
+import { CLOSEST, WHOLE, zoomedView } from '../../src/render/view.ts';
+import type { MapViewTransform } from '../../src/render/view.ts';
+import { zoomedLayout } from '../../src/render/zoomed.ts';
 import { MapStage } from '../../src/ui/map/map-stage.tsx';
 import type { MapStageProps } from '../../src/ui/map/map-stage.tsx';
 
@@ -49,12 +49,15 @@ beforeEach(() => {
   }
 });
 
-let seen: View;
+let currentView: MapViewTransform;
 
-function Held({ from = WHOLE, ...props }: Partial<MapStageProps> & { from?: View }) {
+function ControlledMap({
+  from = WHOLE,
+  ...props
+}: Partial<MapStageProps> & { from?: MapViewTransform }) {
   const [view, setView] = useState(from);
   useLayoutEffect(() => {
-    seen = view;
+    currentView = view;
   });
   return (
     <MapStage
@@ -70,18 +73,21 @@ function Held({ from = WHOLE, ...props }: Partial<MapStageProps> & { from?: View
 }
 
 const stage = (): HTMLElement => screen.getByRole('region', { name: 'Map' });
-const layoutNow = (): MapLayout => zoomedLayout(WHOLE_LAYOUT, seen);
+const layoutNow = (): MapLayout => zoomedLayout(WHOLE_LAYOUT, currentView);
 const node = (host: string): Point => layoutNow().nodes[host] ?? { x: NaN, y: NaN };
 const whole = (): HTMLElement | null => screen.queryByRole('button', { name: 'Whole map' });
 
-/** The map moves once a frame. */
+/** Waits for the view to update, which happens once per animation frame. */
 const frame = (): Promise<void> =>
   act(async () => {
     await new Promise((done) => requestAnimationFrame(done));
     await new Promise((done) => requestAnimationFrame(done));
   });
 
-/** The test DOM's own wheel event knows neither place nor Ctrl. Says whether the page may scroll. */
+/**
+ * Dispatches a wheel event and returns true if the page may scroll. Uses MouseEvent because the test DOM's
+ * WheelEvent lacks coordinates and ctrlKey.
+ */
 const wheel = async (
   { x, y }: Point,
   { ctrlKey = false, ...turned }: { ctrlKey?: boolean; deltaX?: number; deltaY?: number },
@@ -107,9 +113,9 @@ const pointer = (type: 'Down' | 'Move' | 'Up', p: Point, more: object = {}): voi
 const finger = (id: number) => ({ pointerType: 'touch', pointerId: id, isPrimary: id === 1 });
 
 const line = (from: Point, to: Point): Point[] =>
-  Array.from({ length: 21 }, (_, i) => mix(from, to, i / 20));
+  Array.from({ length: 21 }, (_, i) => lerpPoint(from, to, i / 20));
 
-/** A line that cuts exactly these cables of the map as it is seen now. */
+/** Pointer positions for a drag that crosses exactly these links at the current zoom. */
 const across = (fibres: readonly string[]): Point[] => {
   const { cables, nodes } = layoutNow();
   const stroke = straightStroke(cables, Object.values(nodes), fibres, 40);
@@ -117,29 +123,29 @@ const across = (fibres: readonly string[]): Point[] => {
   return line(stroke.from, stroke.to);
 };
 
-test('the wheel comes closer about the pointer and never scrolls the page', async () => {
-  render(<Held />);
+test('the wheel zooms around the pointer and never scrolls the page', async () => {
+  render(<ControlledMap />);
   expect(whole()).toBeNull();
   const at = node('bkc');
 
   expect(await wheel(at, { deltaY: -500 })).toBe(false);
-  expect(seen.k).toBeGreaterThan(1.3);
+  expect(currentView.k).toBeGreaterThan(1.3);
   expect(distance(node('bkc'), at)).toBeLessThan(1e-6);
   expect(whole()).toBeInTheDocument();
 
   for (let i = 0; i < 12; i += 1) await wheel(at, { deltaY: -500 });
-  expect(seen.k).toBe(CLOSEST);
+  expect(currentView.k).toBe(CLOSEST);
   expect(distance(node('bkc'), at)).toBeLessThan(1e-6);
 
   for (let i = 0; i < 12; i += 1) expect(await wheel(at, { deltaY: 500 })).toBe(false);
-  expect(seen).toBe(WHOLE);
+  expect(currentView).toBe(WHOLE);
   expect(whole()).toBeNull();
 });
 
-test('a pinch on a trackpad zooms too, sideways the wheel pans', async () => {
-  render(<Held />);
+test('a trackpad pinch zooms, and horizontal scrolling pans', async () => {
+  render(<ControlledMap />);
   await wheel(node('bkc'), { deltaY: -10, ctrlKey: true });
-  const { k } = seen;
+  const { k } = currentView;
   expect(k).toBeGreaterThan(1.05);
 
   await wheel(node('bkc'), { deltaY: -600 });
@@ -149,8 +155,8 @@ test('a pinch on a trackpad zooms too, sideways the wheel pans', async () => {
   expect(node('bkc').y).toBeCloseTo(before.y, 6);
 });
 
-test('signs keep their size and stay with their places; the drawn node is where it is said to be', async () => {
-  const { container } = render(<Held />);
+test('zooming keeps value labels at the same size and offset from their hosts', async () => {
+  const { container } = render(<ControlledMap />);
   const board = () => container.querySelector('[data-host="bkc"] .map-board-casing');
   const [width, x] = [board()?.getAttribute('width'), Number(board()?.getAttribute('x'))];
   const was = node('bkc').x;
@@ -163,18 +169,18 @@ test('signs keep their size and stay with their places; the drawn node is where 
   expect(Number(drawn?.getAttribute('cx'))).toBeCloseTo(node('bkc').x, 6);
 });
 
-test('a stroke on a closer look cuts exactly what it crosses', () => {
+test('a drag on a zoomed map cuts exactly the links that it crosses', () => {
   const onStrokeEnd = vi.fn();
   const at = WHOLE_LAYOUT.nodes['andheri'] ?? { x: 0, y: 0 };
   render(
-    <Held
-      from={zoomed(WHOLE, { x: at.x / SIZE.width, y: at.y / SIZE.height }, 2.5)}
+    <ControlledMap
+      from={zoomedView(WHOLE, { x: at.x / SIZE.width, y: at.y / SIZE.height }, 2.5)}
       onStrokeEnd={onStrokeEnd}
     />,
   );
   const drawn = across(WEST);
   drawn.forEach((p, i) => pointer(i === 0 ? 'Down' : 'Move', p));
-  // Nothing moves the map under a line, and its way back is out of the way.
+  // The "Whole map" button is hidden during a drag.
   expect(whole()).toBeNull();
   pointer('Up', drawn.at(-1) ?? { x: 0, y: 0 });
 
@@ -182,21 +188,23 @@ test('a stroke on a closer look cuts exactly what it crosses', () => {
   expect(onStrokeEnd.mock.lastCall?.[0].toSorted()).toEqual(WEST.toSorted());
 });
 
-test('the wheel rests while a line is drawn', async () => {
+test('the wheel is ignored during a cut gesture', async () => {
   const onStrokeEnd = vi.fn();
-  render(<Held onStrokeEnd={onStrokeEnd} />);
+  render(<ControlledMap onStrokeEnd={onStrokeEnd} />);
   const drawn = across(WEST);
   drawn.forEach((p, i) => pointer(i === 0 ? 'Down' : 'Move', p));
 
   expect(await wheel(node('bkc'), { deltaY: -500 })).toBe(false);
-  expect(seen).toBe(WHOLE);
+  expect(currentView).toBe(WHOLE);
   pointer('Up', drawn.at(-1) ?? { x: 0, y: 0 });
   expect(onStrokeEnd).toHaveBeenCalledTimes(1);
 });
 
-test('a second finger gives the stroke up; from then on the two move the map', async () => {
+test('a second finger cancels the cut gesture and starts pinch zoom and pan', async () => {
   const [onStrokeEnd, onStrokeCancel, onCable] = [vi.fn(), vi.fn(), vi.fn()];
-  render(<Held onStrokeEnd={onStrokeEnd} onStrokeCancel={onStrokeCancel} onCable={onCable} />);
+  render(
+    <ControlledMap onStrokeEnd={onStrokeEnd} onStrokeCancel={onStrokeCancel} onCable={onCable} />,
+  );
   const drawn = across(WEST);
   const tip = drawn.at(-1) ?? { x: 0, y: 0 };
   drawn.forEach((p, i) => pointer(i === 0 ? 'Down' : 'Move', p, finger(1)));
@@ -204,15 +212,18 @@ test('a second finger gives the stroke up; from then on the two move the map', a
   pointer('Down', other, finger(2));
   expect(onStrokeCancel).toHaveBeenCalledTimes(1);
 
-  // Spread to twice the distance about a middle that stays: twice as close.
+  // Doubling the distance between the fingers doubles the zoom around their midpoint.
   pointer('Move', { x: tip.x - 50, y: tip.y }, finger(1));
   pointer('Move', { x: other.x + 50, y: tip.y }, finger(2));
   await frame();
-  expect(seen.k).toBeCloseTo(2, 6);
-  const middle = mix(tip, other, 0.5);
-  expect((middle.x / SIZE.width - seen.x) / seen.k).toBeCloseTo(middle.x / SIZE.width, 6);
+  expect(currentView.k).toBeCloseTo(2, 6);
+  const middle = lerpPoint(tip, other, 0.5);
+  expect((middle.x / SIZE.width - currentView.x) / currentView.k).toBeCloseTo(
+    middle.x / SIZE.width,
+    6,
+  );
 
-  // Both the same way: the map goes with them.
+  // Moving both fingers together pans.
   const before = node('bkc');
   pointer('Move', { x: tip.x - 90, y: tip.y - 20 }, finger(1));
   pointer('Move', { x: other.x + 10, y: tip.y - 20 }, finger(2));
@@ -220,14 +231,14 @@ test('a second finger gives the stroke up; from then on the two move the map', a
   expect(node('bkc').x).toBeCloseTo(before.x - 40, 3);
   expect(node('bkc').y).toBeCloseTo(before.y - 20, 3);
 
-  // The finger that stays draws nothing and taps nothing.
+  // The remaining finger neither cuts nor taps.
   pointer('Up', other, finger(2));
   line(tip, { x: 300, y: 300 }).forEach((p) => pointer('Move', p, finger(1)));
   pointer('Up', { x: 300, y: 300 }, finger(1));
   expect(onStrokeEnd).not.toHaveBeenCalled();
   expect(onCable).not.toHaveBeenCalled();
 
-  // The next single finger draws again.
+  // A new single-finger drag cuts again.
   fireEvent.click(screen.getByRole('button', { name: 'Whole map' }));
   const again = across(WEST);
   again.forEach((p, i) => pointer(i === 0 ? 'Down' : 'Move', p, finger(1)));
@@ -235,9 +246,9 @@ test('a second finger gives the stroke up; from then on the two move the map', a
   expect(onStrokeEnd).toHaveBeenCalledTimes(1);
 });
 
-test('a finger whose leaving was never told does not turn the next ones into a pinch', async () => {
+test('a touch whose pointerup was missed does not turn later touches into a pinch', async () => {
   const onStrokeEnd = vi.fn();
-  render(<Held onStrokeEnd={onStrokeEnd} />);
+  render(<ControlledMap onStrokeEnd={onStrokeEnd} />);
   pointer('Down', { x: 300, y: 300 }, finger(1));
 
   const next = { ...finger(7), isPrimary: true };
@@ -248,14 +259,14 @@ test('a finger whose leaving was never told does not turn the next ones into a p
     pointer('Up', tip, next);
   }
   await frame();
-  expect(seen).toBe(WHOLE);
+  expect(currentView).toBe(WHOLE);
   expect(onStrokeEnd).toHaveBeenCalledTimes(1);
 });
 
-test('a drag with Shift or the middle button moves a closer map; with Shift the whole map is cut', async () => {
+test('Shift-drag or middle-drag pans a zoomed map, but Shift-drag cuts an unzoomed one', async () => {
   const onStrokeStart = vi.fn();
   const { unmount } = render(
-    <Held from={zoomed(WHOLE, { x: 0.5, y: 0.5 }, 3)} onStrokeStart={onStrokeStart} />,
+    <ControlledMap from={zoomedView(WHOLE, { x: 0.5, y: 0.5 }, 3)} onStrokeStart={onStrokeStart} />,
   );
   for (const how of [{ shiftKey: true }, { button: 1 }]) {
     const before = node('bkc');
@@ -269,33 +280,33 @@ test('a drag with Shift or the middle button moves a closer map; with Shift the 
   expect(onStrokeStart).not.toHaveBeenCalled();
   unmount();
 
-  render(<Held onStrokeStart={onStrokeStart} />);
+  render(<ControlledMap onStrokeStart={onStrokeStart} />);
   across(WEST).forEach((p, i) => pointer(i === 0 ? 'Down' : 'Move', p, { shiftKey: true }));
   expect(onStrokeStart).toHaveBeenCalledTimes(1);
 });
 
-test('Whole map leads back', () => {
-  render(<Held from={zoomed(WHOLE, { x: 0.2, y: 0.2 }, 4)} />);
+test('the “Whole map” button resets the zoom', () => {
+  render(<ControlledMap from={zoomedView(WHOLE, { x: 0.2, y: 0.2 }, 4)} />);
 
   fireEvent.click(screen.getByRole('button', { name: 'Whole map' }));
 
-  expect(seen).toBe(WHOLE);
+  expect(currentView).toBe(WHOLE);
   expect(whole()).toBeNull();
 });
 
-test('without a listener the map stays whole, and a wheel still scrolls nothing', async () => {
+test('without a view callback, the wheel neither zooms the map nor scrolls the page', async () => {
   render(<MapStage model={MODEL} label="Map" initialSize={SIZE} wholeMap="Whole map" />);
   expect(await wheel({ x: 300, y: 300 }, { deltaY: -500 })).toBe(false);
   expect(whole()).toBeNull();
 });
 
-test('a sign that a key focuses comes in sight, one under the pointer stays where it is', () => {
-  render(<Held from={zoomed(WHOLE, { x: 0.1, y: 0.9 }, 4)} />);
+test('keyboard focus pans an off-screen replica into view, but pointer focus does not', () => {
+  render(<ControlledMap from={zoomedView(WHOLE, { x: 0.1, y: 0.9 }, 4)} />);
   const vashi = screen.getByRole('button', { name: 'Sign vashi' });
-  const before = seen;
+  const before = currentView;
   const byKey = vi.spyOn(Element.prototype, 'matches').mockImplementation(() => false);
   fireEvent.focus(vashi);
-  expect(seen).toBe(before);
+  expect(currentView).toBe(before);
 
   byKey.mockImplementation((selector) => selector === ':focus-visible');
   fireEvent.focus(vashi);

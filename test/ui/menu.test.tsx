@@ -1,11 +1,10 @@
-/** The menu by its rows: one level deep, each panel with its way back. */
 import { fireEvent, screen, within } from '@testing-library/react';
 import { expect, it, vi } from 'vitest';
-import { weaveOf } from '../../src/store/jobs/weaving.ts';
+import { diagramStoreOf } from '../../src/store/jobs/diagram-store.ts';
 import { ROWS } from '../../src/ui/panels/panel-row.tsx';
-import { en as lanes } from '../../src/words/lanes/en.ts';
-import { openLoom } from '../worker/loom.ts';
-import { openHouse, openMenu } from './house.tsx';
+import { en as lanes } from '../../src/i18n/compare/en.ts';
+import { openDiagramHarness } from '../worker/diagram-harness.ts';
+import { renderApp, openMenu } from './render-app.tsx';
 
 vi.setConfig({ testTimeout: 120_000 });
 
@@ -16,8 +15,8 @@ const press = (name: string | RegExp): void => {
   fireEvent.click(screen.getByRole('button', { name }));
 };
 
-it('is one level deep, repeats no destination, and does not begin with the projector', async () => {
-  const house = await openHouse({ free: true });
+it('the More menu lists every panel one level deep, without header links, starting with “Break more”', async () => {
+  const house = await renderApp({ free: true });
   openMenu(house);
   const menu = screen.getByRole('dialog', { name: 'More' });
   const listed = Array.from(menu.querySelectorAll('[data-panel]'), (row) =>
@@ -30,21 +29,21 @@ it('is one level deep, repeats no destination, and does not begin with the proje
   expect(within(menu).getByRole('radio', { name: 'Dark' })).toBeVisible();
 });
 
-it('leads to the destinations where the page has no header', async () => {
-  const house = await openHouse({ embedded: true });
+it('the More menu includes the header’s links when the page is embedded', async () => {
+  const house = await renderApp({ embedded: true });
   expect(screen.queryByRole('navigation', { name: 'Main' })).toBeNull();
   await screen.findByRole('button', { name: 'More' }, SOON);
   openMenu(house);
   expect(titles(screen.getByRole('dialog')).slice(0, 2)).toEqual(['Systems', 'Learn']);
 });
 
-it('leads back from each panel to the one it was opened from, and to its row there', async () => {
-  const house = await openHouse({ free: true });
-  weaveOf(house.theatre.app, openLoom().open, () => 0);
+it('Back returns from a panel to the menu and focuses the row that opened it', async () => {
+  const house = await renderApp({ free: true });
+  diagramStoreOf(house.theatre.app, openDiagramHarness().open, () => 0);
   openMenu(house);
   press(/^Event log/);
   const panel = await screen.findByRole('dialog', { name: 'Event log' }, SOON);
-  // Another view is no step away.
+  // Switching views within a panel adds no Back step.
   fireEvent.click(within(panel).getByRole('button', { name: 'Space-time diagram' }));
   await within(panel).findByRole('group', { name: 'What is shown' }, SOON);
   press('Back');
@@ -53,9 +52,9 @@ it('leads back from each panel to the one it was opened from, and to its row the
   expect(screen.queryByRole('button', { name: 'Back' })).toBeNull();
 });
 
-it('remembers what was used last, whatever an older page has kept', async () => {
+it('the menu records the last used panel, also on top of settings saved by an older version', async () => {
   const saved = new Map([['cap-local', '{"language":"en","theme":"dark","openingSeen":true}']]);
-  const house = await openHouse({ free: true, saved });
+  const house = await renderApp({ free: true, saved });
   expect(house.state()).toMatchObject({ theme: 'dark', used: '' });
   openMenu(house);
   expect(screen.queryByRole('region', { name: 'Used last' })).toBeNull();
@@ -67,8 +66,8 @@ it('remembers what was used last, whatever an older page has kept', async () => 
   expect(JSON.parse(saved.get('cap-local')!)).toMatchObject({ theme: 'dark', used: 'laboratory' });
 });
 
-it('has side by side one press away, by hand and by key, and one’s own system by key', async () => {
-  const house = await openHouse({ free: true });
+it('the comparison toggles by button and by the S key, and the O key opens the editor', async () => {
+  const house = await renderApp({ free: true });
   house.until(({ playhead }) => playhead > 2_500_000);
   press('Side by side');
   await screen.findByRole('region', { name: lanes.title }, SOON);

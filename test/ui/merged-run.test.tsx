@@ -1,15 +1,15 @@
-/** Of data that merges: what is judged in place of one order of answers, in each panel that tells of it. */
+/** For mergeable data (CRDTs), panels report convergence and lost writes instead of linearizability. */
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { expect, test, vi } from 'vitest';
 import type { Change } from '../../src/engine/index.ts';
-import { openHouse } from './house.tsx';
-import type { House } from './house.tsx';
+import { renderApp } from './render-app.tsx';
+import type { RenderedApp } from './render-app.tsx';
 
 vi.setConfig({ testTimeout: 120_000 });
 const LATE = { timeout: 20_000 };
 
-async function lookingAt(service: string, key: string): Promise<House> {
-  const house = await openHouse({ free: true });
+async function openFocusedOn(service: string, key: string): Promise<RenderedApp> {
+  const house = await renderApp({ free: true });
   const { actions } = house.theatre.app;
   act(() => actions.openStage('merging'));
   house.until(({ slice, scenario }) => scenario.name === 'merging' && slice.traceHash !== '');
@@ -17,13 +17,13 @@ async function lookingAt(service: string, key: string): Promise<House> {
   return house;
 }
 
-async function panel(house: House, id: 'why' | 'ladder' | 'measures') {
+async function panel(house: RenderedApp, id: 'why' | 'ladder' | 'measures') {
   act(() => house.theatre.app.actions.openPanel(id));
   return screen.findByRole('dialog', {}, LATE);
 }
 
-test('a list: what was done in its own words, and what is judged with numbers of this run', async () => {
-  const house = await lookingAt('shared', 'list');
+test('for a shared list, panels describe list operations and report convergence, not linearizability', async () => {
+  const house = await openFocusedOn('shared', 'list');
   const { actions } = house.theatre.app;
   const does = (client: string, name: string, item: string): void => {
     const change: Change = { kind: 'act', name, fields: { item } };
@@ -55,8 +55,8 @@ test('a list: what was done in its own words, and what is judged with numbers of
   expect(ladder).not.toHaveTextContent(/0 answers|0 of/);
 });
 
-test('seats sold in three cities at once are no success: the board, See why and the numbers say so', async () => {
-  const house = await lookingAt('seats', 'seats');
+test('the dashboard, “See why” and metrics all report seats oversold during a partition', async () => {
+  const house = await openFocusedOn('seats', 'seats');
   const { actions } = house.theatre.app;
   act(() => actions.cut(['mumbai-delhi', 'mumbai-bengaluru', 'delhi-bengaluru']));
   actions.setSpeed(10);
@@ -75,11 +75,11 @@ test('seats sold in three cities at once are no success: the board, See why and 
   house.settle();
   expect(board).toHaveTextContent('270 seats promised, there were 90.');
   for (const id of ['why', 'measures'] as const) {
-    const told = await panel(house, id);
-    expect(await within(told).findByText('270 seats promised, there were 90.')).toBeVisible();
-    expect(told).toHaveTextContent('merged, the stock stood at −180');
+    const dialog = await panel(house, id);
+    expect(await within(dialog).findByText('270 seats promised, there were 90.')).toBeVisible();
+    expect(dialog).toHaveTextContent('merged, the stock stood at −180');
   }
-  // Likes are no stock, and have nothing to do with it.
+  // The oversold warning must not carry over to the likes counter.
   act(() => actions.openPanel(null));
   act(() => actions.lookAt({ service: 'likes', key: 'likes' }));
   house.until(({ slice }) => slice.phones.some(({ client }) => client === 'sunita'));

@@ -1,24 +1,24 @@
-/** Beyond the dashboard: the formal availabilities and the freshness, as the engine counts them. */
+/** The Metrics panel must match the engine's measures, including formal availability and freshness. */
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it, vi } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import * as fc from 'fast-check';
 import { SessionState } from '../../src/engine/checker/session-state.ts';
-import { standingOf } from '../../src/ui/panels/meters/sessions.tsx';
-import { openHouse } from './house.tsx';
-import type { House } from './house.tsx';
+import { sessionStatusOf } from '../../src/ui/panels/meters/sessions.tsx';
+import { renderApp } from './render-app.tsx';
+import type { RenderedApp } from './render-app.tsx';
 import { check, ISLAND, ms, pay, runOf } from './runs.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
-/** A chunk is on its way; how long that takes on a busy machine says nothing. */
+/** Generous timeout, because lazy chunks load slowly on a busy machine. */
 const SOON = { timeout: 60_000 };
 
 const cut = { kind: 'cut', at: ms(1600), fibres: ISLAND } as const;
 
-/** Plays a run of hands until all of them are answered, and rests there. */
-async function played(run: ReturnType<typeof runOf>, at: number): Promise<House> {
-  const house = await openHouse({ free: true });
+/** Plays `run` until time `at`, then pauses. */
+async function played(run: ReturnType<typeof runOf>, at: number): Promise<RenderedApp> {
+  const house = await renderApp({ free: true });
   const { actions } = house.theatre.app;
   actions.openFile(JSON.stringify(run));
   house.until((state) => state.run.interventions.length === run.interventions.length);
@@ -30,8 +30,8 @@ async function played(run: ReturnType<typeof runOf>, at: number): Promise<House>
   return house;
 }
 
-/** The slice says what the engine says of the same run at the same moment. */
-const agrees = (house: House): void => {
+/** Asserts that the store's summary matches a fresh simulation of the same run and time. */
+const expectMatchesEngine = (house: RenderedApp): void => {
   house.settle();
   const { slice, run } = house.state();
   const simulation = createSimulation(run);
@@ -44,18 +44,18 @@ const agrees = (house: House): void => {
   });
 };
 
-async function openNumbers(house: House): Promise<HTMLElement> {
+async function openNumbers(house: RenderedApp): Promise<HTMLElement> {
   act(() => house.theatre.app.actions.openPanel('measures'));
   const drawer = await screen.findByRole('dialog', { name: 'Metrics' }, SOON);
   house.settle();
   return drawer;
 }
 
-describe('availability by definition', () => {
-  it('counts the three definitions: a refusal in the south breaks two of them', async () => {
-    const hands = [{ ...cut }, pay(ms(2600), 'asha', 400), pay(ms(2700), 'ravi', 300)];
-    const house = await played(runOf({ mode: 'cp', interventions: hands }), ms(3500));
-    agrees(house);
+describe('formal availability in the Metrics panel', () => {
+  it('a refusal on the minority side violates total and sticky but not majority availability', async () => {
+    const interventions = [{ ...cut }, pay(ms(2600), 'asha', 400), pay(ms(2700), 'ravi', 300)];
+    const house = await played(runOf({ mode: 'cp', interventions }), ms(3500));
+    expectMatchesEngine(house);
     const dialog = await openNumbers(house);
     const terms = [...dialog.querySelectorAll('dt')].map((term) => term.textContent);
     const counts = [...dialog.querySelectorAll('dd')].map((count) => count.textContent);
@@ -71,8 +71,8 @@ describe('availability by definition', () => {
     ]);
   });
 
-  it('claims nothing before anybody asked', async () => {
-    const house = await openHouse({ free: true });
+  it('shows “not tried yet” before any request', async () => {
+    const house = await renderApp({ free: true });
     const dialog = await openNumbers(house);
     expect([...dialog.querySelectorAll('dd')].map((count) => count.textContent)).toEqual([
       'not tried yet',
@@ -82,9 +82,9 @@ describe('availability by definition', () => {
   });
 });
 
-describe('freshness', () => {
-  it('says how many checks of late were fresh, and what was found since the copies agreed', async () => {
-    const hands = [
+describe('freshness in the Metrics panel', () => {
+  it('counts recent fresh reads and the violations since the replicas converged', async () => {
+    const interventions = [
       { ...cut },
       pay(ms(2600), 'asha', 400),
       pay(ms(2700), 'ravi', 300),
@@ -93,11 +93,11 @@ describe('freshness', () => {
       check(ms(6500), 'asha'),
       check(ms(6500), 'ravi'),
     ];
-    const house = await played(runOf({ mode: 'ap', interventions: hands }), ms(7500));
-    agrees(house);
+    const house = await played(runOf({ mode: 'ap', interventions }), ms(7500));
+    expectMatchesEngine(house);
     const dialog = await openNumbers(house);
     expect(dialog).toHaveTextContent('2 of 3 reads of the last 10 seconds were fresh, not stale.');
-    // Asha looks again after the repair: her payment is gone.
+    // Asha's read after the repair shows that her payment was lost.
     expect(dialog).toHaveTextContent(/Since the replicas converged at 3\.6 s: 1 violation\./);
     fireEvent.click(within(dialog).getByRole('button', { name: /^2 of 3 reads/ }));
     const checks = screen.getByRole('dialog', { name: 'The operations behind it' });
@@ -110,7 +110,7 @@ describe('freshness', () => {
   });
 });
 
-/** Asha pays while the island city is cut off, and so does Ravi; then the cables are repaired. */
+/** Asha and Ravi both pay while South Mumbai is partitioned; then the partition heals. */
 const crisis = [
   pay(ms(1200), 'asha', 100),
   { ...cut },
@@ -126,10 +126,10 @@ const rowsOf = (dialog: HTMLElement): string[] =>
     .slice(1)
     .map((row) => row.textContent ?? '');
 
-describe('every count opens the operations behind it', () => {
-  it('those of the formal availabilities, and Back leads to the drawer', async () => {
-    const hands = [{ ...cut }, pay(ms(2600), 'asha', 400), pay(ms(2700), 'ravi', 300)];
-    const house = await played(runOf({ mode: 'cp', interventions: hands }), ms(3500));
+describe('listing the operations behind a count', () => {
+  it('lists the operations of an availability count, and Back returns to the Metrics panel', async () => {
+    const interventions = [{ ...cut }, pay(ms(2600), 'asha', 400), pay(ms(2700), 'ravi', 300)];
+    const house = await played(runOf({ mode: 'cp', interventions }), ms(3500));
     const drawer = await openNumbers(house);
     fireEvent.click(within(drawer).getByRole('button', { name: '1 of 1 answered: yes, so far' }));
     const behind = screen.getByRole('dialog', { name: 'The operations behind it' });
@@ -146,8 +146,8 @@ describe('every count opens the operations behind it', () => {
     ]);
   });
 
-  it('a crowd is listed by the half hundred, the latest first to be seen', async () => {
-    const house = await openHouse({ free: true });
+  it('shows a long list in pages of 50, starting with the latest', async () => {
+    const house = await renderApp({ free: true });
     const { actions } = house.theatre.app;
     actions.openFile(JSON.stringify(runOf({ scenario: 'mumbai-island-cut', mode: 'ap' })));
     house.until(({ scenario }) => scenario.name === 'mumbai-island-cut');
@@ -170,8 +170,8 @@ describe('every count opens the operations behind it', () => {
   });
 });
 
-describe('numbers and charts', () => {
-  it('the waiting times are those of the run, and each opens what took as long or longer', async () => {
+describe('the Metrics panel', () => {
+  it('shows the run’s latencies, and clicking one lists the operations at least that slow', async () => {
     const house = await played(runOf({ mode: 'ap', interventions: crisis }), ms(5500));
     const drawer = await openNumbers(house);
     const { latency } = house.state().slice.meters;
@@ -188,7 +188,7 @@ describe('numbers and charts', () => {
     expect(rowsOf(behind)).toHaveLength(max.length);
   });
 
-  it('counts a declined payment as an answer, though not among those that went through', async () => {
+  it('counts a declined payment as answered but excludes it from write latency', async () => {
     const house = await played(
       runOf({ mode: 'ap', interventions: [pay(500, 'asha', 900)] }),
       ms(1500),
@@ -199,7 +199,7 @@ describe('numbers and charts', () => {
     expect(drawer).toHaveTextContent('1 payment was declined: an answer as well');
   });
 
-  it('names what was lost with its cause, what each answer cost, and when the copies agreed again', async () => {
+  it('reports lost writes with their cause, messages per reply and the time to converge', async () => {
     const house = await played(runOf({ mode: 'ap', interventions: crisis }), ms(5500));
     const drawer = await openNumbers(house);
     const { traffic } = house.state().slice.meters;
@@ -216,7 +216,7 @@ describe('numbers and charts', () => {
     expect(drawer).toHaveTextContent('None are waiting.');
   });
 
-  it('says while the network is cut who is behind and for whom notes are kept', async () => {
+  it('reports lagging replicas and pending hints during a partition', async () => {
     const house = await played(runOf({ mode: 'ap', interventions: crisis.slice(0, -1) }), ms(4200));
     const drawer = await openNumbers(house);
     const { divergence, hints } = house.state().slice.meters;
@@ -227,9 +227,9 @@ describe('numbers and charts', () => {
     );
   });
 
-  it('tells each phone’s promises: held with counts, broken with evidence, untested as untested', async () => {
+  it('links to each client’s session guarantees, with evidence if violated and a note if untested', async () => {
     const others = ['nariman-point', 'worli', 'andheri', 'vashi'];
-    const hands = [
+    const interventions = [
       ...others.map((host, i) => {
         return { kind: 'block', at: ms(1600) + i, pairs: [[host, 'bkc']] } as const;
       }),
@@ -238,8 +238,8 @@ describe('numbers and charts', () => {
       { kind: 'move', at: ms(4000), client: 'asha', host: 'bkc' } as const,
       check(ms(4500), 'asha'),
     ].map((act) => JSON.parse(JSON.stringify(act)));
-    await played(runOf({ mode: 'ap', interventions: hands }), ms(5500));
-    // Outside the phone's frame, and the way to the evidence.
+    await played(runOf({ mode: 'ap', interventions }), ms(5500));
+    // The warning next to the phone links to the evidence.
     const phone = screen.getByRole('region', { name: /^Asha’s phone/ });
     fireEvent.click(
       within(phone).getByRole('button', { name: 'A session guarantee was violated' }),
@@ -265,7 +265,7 @@ describe('numbers and charts', () => {
     ]);
   });
 
-  it('a promise is painted as the checker judges it: one answer nobody can tell, and it is unknown', () => {
+  it('displays a session guarantee with the same verdict as the checker, including unknown', () => {
     fc.assert(
       fc.property(fc.nat(5), fc.nat(5), fc.nat(5), (violations, undecided, fresh) => {
         const session = new SessionState();
@@ -273,13 +273,13 @@ describe('numbers and charts', () => {
         Object.assign(session.duties['monotonic-reads'], { checked, undecided, violations });
         const status = session.status('monotonic-reads');
         const painted = { broken: 'violated', held: 'ok', vacuous: 'unknown', unknown: 'unknown' };
-        expect(painted[standingOf(status)]).toBe(status.verdict);
+        expect(painted[sessionStatusOf(status)]).toBe(status.verdict);
       }),
     );
   });
 
-  it('a crowd of thousands is recounted at leisure while it plays, and exactly once it stands', async () => {
-    const house = await openHouse({ free: true });
+  it('shows counts while thousands of requests play, and exact counts once paused', async () => {
+    const house = await renderApp({ free: true });
     const { actions } = house.theatre.app;
     const settings = [{ path: 'crowd.size', value: 200 }];
     actions.openFile(JSON.stringify(runOf({ mode: 'ap', settings })));
@@ -303,7 +303,7 @@ describe('numbers and charts', () => {
     expect(counted()).toEqual([read.count, write.count]);
   });
 
-  it('each chart is read by keys and as a table, which say the same', async () => {
+  it('gives the same chart values through the keyboard slider and the table view', async () => {
     const house = await played(runOf({ mode: 'ap', interventions: crisis }), ms(5500));
     const drawer = await openNumbers(house);
     const title = 'Divergence over time';
@@ -314,7 +314,7 @@ describe('numbers and charts', () => {
       'aria-valuetext',
       expect.stringMatching(/^2–3 s, .*, partition$/),
     );
-    // All charts read the same moment.
+    // All charts share the selected time.
     for (const other of within(drawer).getAllByRole('slider')) {
       expect(other.getAttribute('aria-valuetext')).toMatch(/^2–3 s, /);
     }
@@ -336,8 +336,8 @@ describe('numbers and charts', () => {
     expect(within(chart).getByRole('slider').getAttribute('aria-valuetext')).toMatch(/^5–6 s/);
   });
 
-  it.each(['hi-Latn', 'hi'] as const)('speaks %s', async (language) => {
-    const house = await openHouse({ free: true, language });
+  it.each(['hi-Latn', 'hi'] as const)('is translated into %s', async (language) => {
+    const house = await renderApp({ free: true, language });
     act(() => house.theatre.app.actions.openPanel('measures'));
     const drawer = await screen.findByRole('dialog', {}, SOON);
     house.settle();

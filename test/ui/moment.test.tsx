@@ -1,10 +1,10 @@
-/** Show the moment: the playhead goes there and comes back; the run is none the wiser. */
+/** "Show the moment" seeks to a violation's cause and back without changing the run. */
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it, vi } from 'vitest';
 import { loadMoment } from '../../src/ui/proof/use-moment.ts';
-import { fetchLate } from '../../src/ui/base/late.ts';
-import { openHouse } from './house.tsx';
-import type { House } from './house.tsx';
+import { preload } from '../../src/ui/base/lazy.ts';
+import { renderApp } from './render-app.tsx';
+import type { RenderedApp } from './render-app.tsx';
 import { ISLAND, ms, pay, runOf } from './runs.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
@@ -13,9 +13,9 @@ const press = (name: string | RegExp): void => {
   fireEvent.click(screen.getByRole('button', { name }));
 };
 
-/** Both paid from one balance, and the moment that shows why is on the map. */
-async function shown(): Promise<House & { readonly left: number }> {
-  const house = await openHouse({ free: true });
+/** Plays a double spend and clicks "Show the moment". `left` is the playhead before the click. */
+async function shown(): Promise<RenderedApp & { readonly left: number }> {
+  const house = await renderApp({ free: true });
   const { actions } = house.theatre.app;
   const cut = { kind: 'cut', at: ms(1600), fibres: ISLAND } as const;
   const interventions = [{ ...cut }, pay(ms(2600), 'asha', 400), pay(ms(2700), 'ravi', 300)];
@@ -27,13 +27,13 @@ async function shown(): Promise<House & { readonly left: number }> {
   press(/^See why/);
   const left = house.state().playhead;
   press('Show the moment');
-  await act(async () => void (await fetchLate(loadMoment, 'en')));
+  await act(async () => void (await preload(loadMoment, 'en')));
   house.settle();
   return { ...house, left };
 }
 
-describe('the moment of a contradiction', () => {
-  it('is where the answer was given, stands still, and says what was not known there', async () => {
+describe('showing the moment of a violation', () => {
+  it('pauses at the cause and names the write that the replica had not seen', async () => {
     const { state, left } = await shown();
     const { cause } = state().moment!.violation;
     expect(state()).toMatchObject({ playhead: cause.at, playing: false, panel: null });
@@ -46,7 +46,7 @@ describe('the moment of a contradiction', () => {
     ).toBeInTheDocument();
   });
 
-  it('is left for the moment before, where the run goes on as it did', async () => {
+  it('returns to the previous playhead on Back and resumes the same run', async () => {
     const { state, settle, left } = await shown();
     const { run } = state();
     press(/^Back to/);
@@ -57,7 +57,7 @@ describe('the moment of a contradiction', () => {
     expect(state().run).toBe(run);
   });
 
-  it('is over once somebody has played on to where he was', async () => {
+  it('ends when playback reaches the previous playhead', async () => {
     const { state, until, left } = await shown();
     press('Play');
     until(({ playhead }) => playhead > state().moment!.at);
@@ -67,9 +67,9 @@ describe('the moment of a contradiction', () => {
     expect(screen.queryByRole('button', { name: /^Back to/ })).toBeNull();
   });
 
-  it('is none of another run', async () => {
+  it('ends when an intervention starts a new branch', async () => {
     const { state, until } = await shown();
-    // Whoever acts in the past makes another future: there is nothing to go back to.
+    // Intervening in the past starts a branch, so there is no position to return to.
     const phone = screen.getByRole('region', { name: /^Asha/ });
     fireEvent.click(within(phone).getByRole('button', { name: /check the balance/ }));
     until(({ moment }) => moment === null);

@@ -1,32 +1,32 @@
-/** One message dropped, held and doubled: from the list by keys, and on the map by a press on it. */
+/** Dropping, holding and duplicating a single message, from the faults panel and from the map. */
 import { act, fireEvent, render, screen, within } from '@testing-library/react';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import { createScreen } from '../../src/ui/base/screen.ts';
 import { LiveMap } from '../../src/ui/page/map/map-wiring.tsx';
 import { AppShell } from '../../src/ui/shell/app-shell.tsx';
-import { loadWords } from '../../src/words/load.ts';
+import { loadWords } from '../../src/i18n/load.ts';
 import type { FlightFrame } from '../../src/store/state/app.ts';
-import { openTheatre } from '../worker/theatre.ts';
-import type { Theatre } from '../worker/theatre.ts';
-import { openHouse, openMenu } from './house.tsx';
-import type { House } from './house.tsx';
+import { openAppHarness } from '../worker/app-harness.ts';
+import type { AppHarness } from '../worker/app-harness.ts';
+import { renderApp, openMenu } from './render-app.tsx';
+import type { RenderedApp } from './render-app.tsx';
 
 vi.setConfig({ testTimeout: 120_000 });
 
-/** A chunk is on its way; how long that takes on a busy machine says nothing. */
+/** Generous timeout, because lazy chunks load slowly on a busy machine. */
 const SOON = { timeout: 60_000 };
 
-type Which = (flight: FlightFrame) => boolean;
-const request: Which = ({ messageClass, relayed }) => messageClass === 'request' && !relayed;
-const passedOn: Which = ({ messageClass, relayed }) => messageClass === 'request' && relayed;
+type FlightFilter = (flight: FlightFrame) => boolean;
+const request: FlightFilter = ({ messageClass, relayed }) => messageClass === 'request' && !relayed;
+const passedOn: FlightFilter = ({ messageClass, relayed }) => messageClass === 'request' && relayed;
 
-const flying = (theatre: Theatre, which: Which): FlightFrame | undefined =>
+const flying = (theatre: AppHarness, which: FlightFilter): FlightFrame | undefined =>
   theatre.app.frame()?.flights.find((one) => one.serves !== 0 && !one.died && which(one));
 
-/** Asha pays, and time stops while that message of it is on its way. */
-async function opened(which: Which): Promise<[House, HTMLElement]> {
-  const house = await openHouse({ free: true });
+/** Starts Asha's payment and pauses while a message matching `which` is in flight. */
+async function opened(which: FlightFilter): Promise<[RenderedApp, HTMLElement]> {
+  const house = await renderApp({ free: true });
   const { actions } = house.theatre.app;
   house.settle();
   openMenu(house);
@@ -40,28 +40,28 @@ async function opened(which: Which): Promise<[House, HTMLElement]> {
   return [house, panel];
 }
 
-const deed = (panel: HTMLElement, name: string): void => {
+const clickAction = (panel: HTMLElement, name: string): void => {
   fireEvent.click(within(panel).getByRole('button', { name }));
 };
-const told = async (house: House, sentence: string): Promise<void> => {
+const expectAnnounced = async (house: RenderedApp, sentence: string): Promise<void> => {
   house.settle();
   expect(await screen.findByText(sentence, {}, SOON)).toBeInTheDocument();
 };
-const goOn = (house: House): void => {
+const goOn = (house: RenderedApp): void => {
   act(() => house.theatre.app.actions.play(true));
   house.until(({ slice }) => slice.phones[0]!.last?.outcome != null);
 };
 
-test('the list says who, to whom and what; a request that is dropped leaves its owner without an answer', async () => {
+test('dropping a client’s request from the message list leaves its outcome unknown', async () => {
   const [house, panel] = await opened(request);
   const list = within(panel).getByRole('group', { name: 'In flight now' });
   const first = within(list).getByRole('radio', { name: /^Asha’s request.* · pay ₹400$/ });
   expect(first).toBeChecked();
-  deed(panel, 'Drop it');
+  clickAction(panel, 'Drop it');
   house.settle();
   expect(house.state().run.interventions.map(({ kind }) => kind)).toEqual(['invoke', 'message']);
-  // A second press touches no other.
-  deed(panel, 'Drop it');
+  // A second click must not drop another message.
+  clickAction(panel, 'Drop it');
   house.settle();
   expect(house.state().run.interventions).toHaveLength(2);
   fireEvent.click(screen.getByRole('button', { name: 'Undo' }));
@@ -77,28 +77,31 @@ test('the list says who, to whom and what; a request that is dropped leaves its 
   expect(again.traceHash()).toBe(slice.traceHash);
 });
 
-test('held back it stands among what is broken, and is let go from there', async () => {
+test('a held message is listed under “Active faults” and can be released there', async () => {
   const [house, panel] = await opened(request);
-  deed(panel, 'Hold it back');
-  await told(house, 'Held back: Asha’s request. It waits where it arrives.');
+  clickAction(panel, 'Hold it back');
+  await expectAnnounced(house, 'Held back: Asha’s request. It waits where it arrives.');
   const now = within(panel).getByRole('region', { name: 'Active faults' });
-  deed(now, 'Held back: Asha’s request: Release it');
-  await told(house, 'Released: Asha’s request.');
+  clickAction(now, 'Held back: Asha’s request: Release it');
+  await expectAnnounced(house, 'Released: Asha’s request.');
   goOn(house);
   expect(house.state().slice.phones[0]!.last).toMatchObject({ outcome: 'ok' });
 });
 
-test('sent twice it is paid once', async () => {
+test('a duplicated payment request is applied only once', async () => {
   const [house, panel] = await opened(passedOn);
-  deed(panel, 'Duplicate it');
-  await told(house, 'Duplicated: Asha’s request, forwarded from Nariman Point to BKC.');
+  clickAction(panel, 'Duplicate it');
+  await expectAnnounced(house, 'Duplicated: Asha’s request, forwarded from Nariman Point to BKC.');
   goOn(house);
   expect(house.state().slice.phones[0]).toMatchObject({ balance: 200 });
 });
 
-/** The page with its map, under a rule, and time stopped while such a message of Asha's payment flies. */
-async function onMap(which: Which, mode: 'cp' | 'ap'): Promise<Theatre & { settle: () => void }> {
-  const theatre = openTheatre();
+/** Renders the app with its map and pauses while a matching message of Asha's payment is in flight. */
+async function onMap(
+  which: FlightFilter,
+  mode: 'cp' | 'ap',
+): Promise<AppHarness & { settle: () => void }> {
+  const theatre = openAppHarness();
   const { app } = theatre;
   const words = await loadWords('en');
   app.actions.skipOpening();
@@ -131,8 +134,8 @@ async function press(id: number): Promise<void> {
   fireEvent.click(spot);
 }
 
-test('several under one press: which of them is asked first', async () => {
-  const copied: Which = ({ messageClass }) => messageClass === 'copy';
+test('clicking overlapping messages on the map asks which message is meant', async () => {
+  const copied: FlightFilter = ({ messageClass }) => messageClass === 'copy';
   const theatre = await onMap(copied, 'ap');
   await press(flying(theatre, copied)!.id);
   const which = screen.getByRole('group', { name: 'Which message?' });
@@ -148,18 +151,18 @@ test('several under one press: which of them is asked first', async () => {
   expect(theatre.state().run.interventions.at(-1)).toMatchObject({ kind: 'message', deed: 'drop' });
 });
 
-test('on the map a press on a message offers the three deeds; another rule says that it has no such message', async () => {
+test('clicking a message offers drop, hold and duplicate; a mode without that message reports no effect', async () => {
   const theatre = await onMap(passedOn, 'cp');
   const { app, settle } = theatre;
   await press(flying(theatre, passedOn)!.id);
   const menu = screen.getByRole('group', { name: /^Asha’s request, forwarded/ });
-  const deeds = within(menu).getAllByRole('button');
-  expect(deeds.map(({ textContent }) => textContent)).toEqual([
+  const buttons = within(menu).getAllByRole('button');
+  expect(buttons.map(({ textContent }) => textContent)).toEqual([
     'Drop it',
     'Hold it back',
     'Duplicate it',
   ]);
-  fireEvent.click(deeds[0]!);
+  fireEvent.click(buttons[0]!);
   settle();
   expect(theatre.state().run.interventions.at(-1)).toMatchObject({ kind: 'message', deed: 'drop' });
   act(() => {

@@ -1,22 +1,22 @@
-/** What the opening says, beat by beat, in every language, from the run that really happened. */
+/** The opening's captions at each step and in each language, generated from the actual run. */
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it, vi } from 'vitest';
 import type { Beat, Language, State } from '../../src/store/state/state.ts';
-import { captionText } from '../../src/ui/told/caption-text.ts';
-import { openHouse } from './house.tsx';
-import type { House } from './house.tsx';
+import { captionText } from '../../src/ui/text/caption-text.ts';
+import { renderApp } from './render-app.tsx';
+import type { RenderedApp } from './render-app.tsx';
 
 vi.setConfig({ testTimeout: 120_000 });
 
 const SOON = { timeout: 60_000 };
 
-/** Lines may not break before an amount; what is said is the same. */
+/** The caption's text, with non-breaking spaces before amounts normalized. */
 const caption = () =>
   (document.querySelector('.caption')?.textContent ?? '').replaceAll('\u00a0₹', ' ₹');
 const board = () => document.querySelector('.board')?.textContent ?? '';
 
-/** The last caption of every beat and, once Ravi is paid, another of that beat; pressing the one button. */
-function captions(house: House): Map<Beat | 'decided', string> {
+/** Plays the opening and returns each step's last caption. 'decided' is the caption once Ravi's payment succeeds. */
+function captions(house: RenderedApp): Map<Beat | 'decided', string> {
   const said = new Map<Beat | 'decided', string>();
   const { actions } = house.theatre.app;
   const note = (state: State): void => {
@@ -30,7 +30,7 @@ function captions(house: House): Map<Beat | 'decided', string> {
       note(state);
       return state.asked !== null;
     });
-    // At each gate the page itself says it.
+    // At each prompt, the rendered caption must match the computed one.
     expect(caption()).toContain(said.get(house.state().beat ?? 'end'));
     if (house.state().asked === 'doors') return said;
     actions.proceed();
@@ -42,8 +42,8 @@ function captions(house: House): Map<Beat | 'decided', string> {
 }
 
 describe('the opening', () => {
-  it('says in English what the storyboard says', async () => {
-    const house = await openHouse();
+  it('shows the expected English caption at each step', async () => {
+    const house = await renderApp();
     const said = captions(house);
     expect(said.get('hello')).toBe(
       'One wallet, two phones, five replicas. Each replica is a copy of the data.',
@@ -74,35 +74,39 @@ describe('the opening', () => {
     );
   });
 
-  it.each<Language>(['hi-Latn', 'hi'])('says all of it in %s', async (language) => {
-    const house = await openHouse({ language });
-    const said = captions(house);
-    const { opening, verdict } = house.words;
-    expect(said.get('hello')).toBe(opening.hello);
-    expect(said.get('agree')).toContain('₹100');
-    expect(said.get('agree')).toContain('₹500');
-    expect(said.get('decided')).toContain('₹300');
-    expect(said.get('rule')).toBe(opening.rule);
-    expect(said.get('settled')).toContain('₹400');
-    expect(board()).toContain(verdict.paidFrom({ paid: 700, had: 500 }));
-    expect(new Set(said.values()).size).toBeGreaterThanOrEqual(10);
-    const all = [...said.values(), (await screen.findByRole('dialog', {}, SOON)).textContent].join(
-      ' ',
-    );
-    const terms =
-      'replica,partition,leader,majority,mode,CP,AP,violation,linearizable,last write wins';
-    expect(
-      terms
-        .split(',')
-        .filter(
-          (term) =>
-            !new RegExp(term, 'i').test(`${all} ${opening.agreePays({ payer: '', amount: 1 })}`),
-        ),
-    ).toEqual([]);
-  });
+  it.each<Language>(['hi-Latn', 'hi'])(
+    'shows every caption in %s, with the technical terms in English',
+    async (language) => {
+      const house = await renderApp({ language });
+      const said = captions(house);
+      const { opening, verdict } = house.words;
+      expect(said.get('hello')).toBe(opening.hello);
+      expect(said.get('agree')).toContain('₹100');
+      expect(said.get('agree')).toContain('₹500');
+      expect(said.get('decided')).toContain('₹300');
+      expect(said.get('rule')).toBe(opening.rule);
+      expect(said.get('settled')).toContain('₹400');
+      expect(board()).toContain(verdict.paidFrom({ paid: 700, had: 500 }));
+      expect(new Set(said.values()).size).toBeGreaterThanOrEqual(10);
+      const all = [
+        ...said.values(),
+        (await screen.findByRole('dialog', {}, SOON)).textContent,
+      ].join(' ');
+      const terms =
+        'replica,partition,leader,majority,mode,CP,AP,violation,linearizable,last write wins';
+      expect(
+        terms
+          .split(',')
+          .filter(
+            (term) =>
+              !new RegExp(term, 'i').test(`${all} ${opening.agreePays({ payer: '', amount: 1 })}`),
+          ),
+      ).toEqual([]);
+    },
+  );
 
-  it('shows the refusal on the ticket, and the one order that fits', async () => {
-    const house = await openHouse();
+  it('shows the refusal on Asha’s phone and the linearization of the successful operations', async () => {
+    const house = await renderApp();
     house.until((state) => {
       if (state.asked !== null && state.beat !== 'rule') house.theatre.app.actions.proceed();
       return state.beat === 'rule';
@@ -119,8 +123,8 @@ describe('the opening', () => {
     ]);
   });
 
-  it('has one button a beat in the bar', async () => {
-    const house = await openHouse();
+  it('prompts the user at exactly five steps', async () => {
+    const house = await renderApp();
     const labels: Partial<Record<Beat, string>> = {};
     house.until((state) => {
       if (state.beat && state.asked !== null && state.asked !== 'doors') {
@@ -133,9 +137,9 @@ describe('the opening', () => {
   });
 });
 
-describe('the opening’s bets', () => {
-  it('stand while nothing is asked, and are marked by the run', async () => {
-    const house = await openHouse({});
+describe('predictions in the opening', () => {
+  it('are offered during playback and then compared with the run’s outcome', async () => {
+    const house = await renderApp({});
     const goOn = (to: Beat): void => {
       while (house.state().beat !== to) {
         house.until(({ asked, beat }) => asked !== null || beat === to);

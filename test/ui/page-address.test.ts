@@ -1,4 +1,4 @@
-/** Which address the page shares, and when it warns that only this device can open it. */
+/** Which URL the page shares, and when it warns that the URL works only on this device. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { findPageAddress } from '../../src/ui/panels/share/page-address.ts';
 
@@ -22,12 +22,12 @@ test.each([
   ['file:///home/meera/cap-local.html', 'file'],
   ['http://192.0.2.127:4173/', null],
   ['https://localhost.example/', null],
-])('%s is shared as it is; its warning: %s', async (url, reach) => {
+])('shares %s unchanged, with warning %s', async (url, reach) => {
   expect(await findPageAddress(url)).toEqual({ url, reach });
   expect(answer).toHaveBeenCalledTimes(reach === 'loopback' ? 1 : 0);
 });
 
-test('a loopback address gives way to the first network address of its server', async () => {
+test('a loopback URL is replaced by the server’s first network address', async () => {
   answer.mockResolvedValue(new Response('["http://192.0.2.7:81/","http://192.0.2.8:81/"]'));
   expect(await findPageAddress('http://localhost:81/')).toEqual({
     url: 'http://192.0.2.7:81/',
@@ -36,7 +36,7 @@ test('a loopback address gives way to the first network address of its server', 
 });
 
 test.each(['<!doctype html>', '{}', '[7]', '["mailto:x"]'])(
-  'the answer %s is no address',
+  'keeps the loopback URL if the server replies with the invalid address list %s',
   async (text) => {
     answer.mockResolvedValue(new Response(text));
     expect((await findPageAddress('http://localhost/')).reach).toBe('loopback');

@@ -1,12 +1,12 @@
-/** The page by its roles, labels and keys: phones, rule, meters, panels, bad input. */
+/** The main page, driven through roles, labels and shortcuts, including invalid input. */
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createSimulation, microsOf } from '../../src/engine/index.ts';
-import { openHouse, openMenu, playThrough } from './house.tsx';
-import type { House } from './house.tsx';
+import { renderApp, openMenu, playThrough } from './render-app.tsx';
+import type { RenderedApp } from './render-app.tsx';
 
 vi.setConfig({ testTimeout: 120_000 });
-/** What is fetched when it is first said. */
+/** Generous timeout for messages that are lazy-loaded on first use. */
 const SOON = { timeout: 60_000 };
 
 const press = (key: string): void => {
@@ -15,22 +15,23 @@ const press = (key: string): void => {
 const click = (name: string | RegExp): void => {
   fireEvent.click(screen.getByRole('button', { name }));
 };
-const openAbout = ({ theatre }: House): void => act(() => theatre.app.actions.openPanel('about'));
-const answered = (house: House, count: number): void =>
+const openAbout = ({ theatre }: RenderedApp): void =>
+  act(() => theatre.app.actions.openPanel('about'));
+const answered = (house: RenderedApp, count: number): void =>
   house.until(
     ({ slice }) => slice.operations.filter(({ outcome }) => outcome !== null).length >= count,
   );
 
-describe('free play', () => {
-  it('cuts, pays and checks by single keys, and the dashboard counts it per side', async () => {
-    const house = await openHouse({ free: true });
+describe('the page in free play', () => {
+  it('single-key shortcuts partition and pay, and the dashboard counts availability per side', async () => {
+    const house = await renderApp({ free: true });
     house.settle();
     press('1');
     house.until(({ slice }) => slice.groups.length === 2);
     expect(
       screen.getByText(/South Mumbai cut off\. Nariman Point and Worli, 2 of 5/),
     ).toBeVisible();
-    // Once the south has noticed, it refuses before any effect.
+    // Waits until the minority detects the partition, so that it fails requests outright.
     house.until(({ slice }) => slice.time > (slice.cutSince ?? 0) + 1_500_000);
     press('q');
     answered(house, 1);
@@ -47,8 +48,8 @@ describe('free play', () => {
     expect(dialog).not.toHaveTextContent('Asha');
   });
 
-  it('does not say that nobody asked where everybody was refused', async () => {
-    const house = await openHouse({ free: true });
+  it('reports that nobody got an answer, not that traffic is off, when all requests were refused', async () => {
+    const house = await renderApp({ free: true });
     house.settle();
     const board = screen.getByRole('region', { name: 'Live metrics' });
     expect(board).toHaveTextContent('Switch traffic on');
@@ -61,8 +62,8 @@ describe('free play', () => {
     expect(board).not.toHaveTextContent('Switch traffic on');
   });
 
-  it('replays the same hands under the other rule and names the contradiction', async () => {
-    const house = await openHouse({ free: true });
+  it('replays the same interventions under AP and explains the resulting violation', async () => {
+    const house = await renderApp({ free: true });
     house.settle();
     press('1');
     house.until(({ slice }) => slice.groups.length === 2);
@@ -90,9 +91,9 @@ describe('free play', () => {
     expect(within(why).getAllByRole('row').length).toBeGreaterThanOrEqual(3);
   });
 
-  it('says how far a long replay has come, on the board and over a panel, and gives it up', async () => {
-    // About a model second a frame.
-    const house = await openHouse({ free: true, lookMs: 7, frameMs: 200 });
+  it('shows a long replay’s progress on the dashboard and in panels, and Cancel restores the run', async () => {
+    // Makes the replay advance about one simulated second per frame.
+    const house = await renderApp({ free: true, lookMs: 7, frameMs: 200 });
     house.until(({ playhead }) => playhead > 1_100_000);
     const { actions } = house.theatre.app;
     act(() => {
@@ -102,7 +103,7 @@ describe('free play', () => {
     press(' ');
     house.settle();
     const board = screen.getByRole('region', { name: 'Live metrics' });
-    const told = board.textContent;
+    const textBefore = board.textContent;
     fireEvent.click(screen.getByRole('radio', { name: /^AP/ }));
     house.until(({ reached, replaying }) => replaying === 'slow' && reached > 2_000_000);
     expect(board).toHaveTextContent(/Replaying: \d+ s of \d+ s/);
@@ -115,12 +116,12 @@ describe('free play', () => {
     house.settle();
     expect(screen.queryByRole('progressbar')).toBeNull();
     expect(screen.getByRole('radio', { name: /^CP/ })).toBeChecked();
-    expect(board.textContent).toBe(told);
+    expect(board.textContent).toBe(textBefore);
     expect(screen.getByText('Stopped: this is the run as it was.')).toBeVisible();
   });
 
-  it('pays the amount chosen on the card, by button', async () => {
-    const house = await openHouse({ free: true });
+  it('pays the amount selected on the phone', async () => {
+    const house = await renderApp({ free: true });
     house.settle();
     fireEvent.change(screen.getByRole('combobox', { name: 'Asha: Amount to pay' }), {
       target: { value: '50' },
@@ -134,8 +135,8 @@ describe('free play', () => {
     expect(screen.getByRole('dialog')).toHaveTextContent('pay ₹50');
   });
 
-  it('says since when an owner knows a balance: from the start, just now, so long ago', async () => {
-    const house = await openHouse({ free: true });
+  it('shows the age of a client’s known balance: at start, just now, or seconds ago', async () => {
+    const house = await renderApp({ free: true });
     house.settle();
     expect(screen.getByRole('region', { name: /Ravi/ })).toHaveTextContent('₹600at start');
     click('Asha: pay ₹400');
@@ -146,12 +147,12 @@ describe('free play', () => {
     house.until(({ slice }) => slice.time > (slice.phones[0]?.toldAt ?? 0) + 2_100_000);
     house.settle();
     expect(asha).toHaveTextContent(/\d+ s ago/);
-    // Nobody told him anything: the copies have moved on, his card has not.
+    // Ravi has sent no request, so his phone still shows the old balance.
     expect(ravi).toHaveTextContent(/₹600stale for \d+ s/);
   });
 
-  it('leaves single keys alone when they are switched off', async () => {
-    const house = await openHouse({ free: true });
+  it('ignores single-key shortcuts when they are disabled', async () => {
+    const house = await renderApp({ free: true });
     house.settle();
     press('?');
     fireEvent.click(screen.getByRole('checkbox', { name: /Single keys/ }));
@@ -162,8 +163,8 @@ describe('free play', () => {
     expect(house.state().singleKeys).toBe(false);
   });
 
-  it('does not take keys typed into a field', async () => {
-    const house = await openHouse({ free: true });
+  it('ignores shortcuts typed into a text field', async () => {
+    const house = await renderApp({ free: true });
     house.settle();
     openMenu(house);
     click(/^Open a link or a file/);
@@ -172,8 +173,8 @@ describe('free play', () => {
     expect(house.state().slice.cuts).toEqual({});
   });
 
-  it('says what is wrong with a bad link and keeps the run', async () => {
-    const house = await openHouse({ free: true });
+  it('reports an invalid link and keeps the current run', async () => {
+    const house = await renderApp({ free: true });
     house.settle();
     const before = house.state().run;
     openMenu(house);
@@ -194,12 +195,12 @@ describe('free play', () => {
     expect(screen.queryByText(/cannot be opened/)).toBeNull();
   });
 
-  it('names the field of a bad scenario file', async () => {
-    const house = await openHouse({ free: true });
+  it('names the offending field of an invalid scenario file', async () => {
+    const house = await renderApp({ free: true });
     house.settle();
     house.theatre.app.actions.openFile('{"version":1,"name":"x"}');
     house.settle();
-    // By the name people know, and as it stands in the file.
+    // The message gives both the field's label and its name in the file.
     const said = /This file cannot be opened\. Line 1: “Duration, in s” is missing\. \(duration\)/;
     expect(await screen.findByText(said, {}, SOON)).toBeVisible();
     house.theatre.app.actions.openFile('not json');
@@ -207,8 +208,8 @@ describe('free play', () => {
     expect(screen.getByText(/Line 1, column 1: A scenario begins with \{/)).toBeVisible();
   });
 
-  it('offers a link that holds the moment, and the language only when ticked', async () => {
-    const house = await openHouse({ free: true });
+  it('offers a share link that includes the language only if that option is ticked', async () => {
+    const house = await renderApp({ free: true });
     house.settle();
     press('1');
     house.until(({ slice }) => slice.groups.length === 2);
@@ -221,8 +222,8 @@ describe('free play', () => {
     expect(link.value).not.toBe(without);
   });
 
-  it('tells what was chosen by hand, and finds another seed', async () => {
-    const house = await openHouse({ free: true });
+  it('“About this run” lists the interventions, explains the seed and can switch to another seed', async () => {
+    const house = await renderApp({ free: true });
     house.settle();
     press('1');
     house.until(({ slice }) => slice.groups.length === 2);
@@ -241,8 +242,8 @@ describe('free play', () => {
     );
   });
 
-  it('tells the hash with its moment, and it is that of the command line there', async () => {
-    const house = await openHouse({ free: true });
+  it('shows the trace hash with its time, matching a simulation run to that time', async () => {
+    const house = await renderApp({ free: true });
     press('q');
     answered(house, 1);
     act(() => house.theatre.app.actions.play(false));
@@ -261,8 +262,8 @@ describe('free play', () => {
     }
   });
 
-  it('names every fault that hands made, each by what it was', async () => {
-    const house = await openHouse({ free: true });
+  it('“About this run” names each injected fault', async () => {
+    const house = await renderApp({ free: true });
     house.settle();
     const { actions } = house.theatre.app;
     act(() => actions.hand({ kind: 'pause', host: 'worli' }));
@@ -276,8 +277,8 @@ describe('free play', () => {
     expect(await named(/^\d+\.\d\ss: the block on messages from BKC to Vashi$/)).toBeVisible();
   });
 
-  it('tells the scenario’s own acts from those of hands, both in order', async () => {
-    const house = await openHouse({ free: true });
+  it('“About this run” lists the scenario’s timeline and the user’s interventions separately, in order', async () => {
+    const house = await renderApp({ free: true });
     house.settle();
     const { scenario } = house.state();
     const cut = { kind: 'cut', fibres: ['harbour'] } as const;
@@ -300,9 +301,9 @@ describe('free play', () => {
 });
 
 it.each([true, false])(
-  'offers the full screen where there is one: %s',
+  'offers “Full screen” only if the browser supports it: %s',
   async (fullscreenEnabled) => {
-    const house = await openHouse({ free: true });
+    const house = await renderApp({ free: true });
     Object.defineProperty(document, 'fullscreenEnabled', {
       configurable: true,
       value: fullscreenEnabled,
@@ -314,11 +315,11 @@ it.each([true, false])(
   },
 );
 
-describe('the doors of the end card', () => {
+describe('the opening’s end card', () => {
   it.each(['en', 'hi-Latn', 'hi'] as const)(
-    'follow C, A and P in full, and the first leads to the playground: %s',
+    'defines C, A and P and focuses the playground button first: %s',
     async (language) => {
-      const house = await openHouse({ language });
+      const house = await renderApp({ language });
       playThrough(house);
       const card = within(await screen.findByRole('dialog', {}, SOON));
       const texts = (role: string) => card.getAllByRole(role).map((one) => one.textContent);
@@ -330,14 +331,14 @@ describe('the doors of the end card', () => {
   );
 
   it.each([
-    ['Open the playground', async (house: House) => expect(house.state().panel).toBeNull()],
+    ['Open the playground', async (house: RenderedApp) => expect(house.state().panel).toBeNull()],
     [
       'Test my own system',
       () =>
         expect(screen.findByRole('dialog', { name: 'Own system' }, SOON)).resolves.toBeVisible(),
     ],
   ])('%s leads to free play', async (door, then) => {
-    const house = await openHouse();
+    const house = await renderApp();
     playThrough(house);
     await screen.findByRole('dialog', {}, SOON);
     click(door);
@@ -346,8 +347,8 @@ describe('the doors of the end card', () => {
     await then(house);
   });
 
-  it('Show it to a room starts over, and waits for whoever leads through it', async () => {
-    const house = await openHouse();
+  it('“Show it to a room” restarts the opening in presenter view', async () => {
+    const house = await renderApp();
     playThrough(house);
     await screen.findByRole('dialog', {}, SOON);
     click('Show it to a room');
@@ -357,8 +358,8 @@ describe('the doors of the end card', () => {
     expect(house.state()).toMatchObject({ beat: 'hello', led: false, sound: false });
   });
 
-  it('Learn has the introduction again, one step per press of Enter', async () => {
-    const house = await openHouse();
+  it('Learn replays the introduction, advancing one step per press of Enter', async () => {
+    const house = await renderApp();
     playThrough(house);
     await screen.findByRole('dialog', {}, SOON);
     click('Learn it step by step');
@@ -367,10 +368,10 @@ describe('the doors of the end card', () => {
     expect(house.state().reducedMotion).toBe(true);
     expect(screen.getByRole('button', { name: 'Next' })).toBeVisible();
     const { playhead, beat } = house.state();
-    // Left alone nothing advances; each press is one step.
+    // Time does not advance without a key press.
     house.settle();
     expect(house.state()).toMatchObject({ playhead, beat });
-    // What tells the steps is fetched first, and its sentences after that.
+    // Two rounds of lazy loading: the step narration code, then its messages.
     for (let i = 0; i < 2; i++) await act(() => vi.dynamicImportSettled());
     const headlines = new Set<string>();
     for (let i = 0; i < 12; i++) {
@@ -380,17 +381,17 @@ describe('the doors of the end card', () => {
     }
     expect(house.state().playhead).toBeGreaterThan(playhead);
     expect(house.state().asked).not.toBe('doors');
-    // What a press led to is the headline, and not only beside the button.
+    // Each step's description also appears as the main caption.
     expect([...headlines].join('\n')).toMatch(/^Nariman Point forwards Asha’s payment/m);
-    // Steps belong to the act: free play moves again.
+    // Step mode applies only to the opening; free play animates again.
     fireEvent.click(screen.getAllByRole('button', { name: 'Skip' })[0]!);
     house.settle();
     expect(house.state().reducedMotion).toBe(false);
   });
 });
 
-it('at the end card only its doors lead on: undo from behind it would have no words', async () => {
-  const house = await openHouse();
+it('the end card hides Pause and Undo and ignores the undo shortcut', async () => {
+  const house = await renderApp();
   playThrough(house);
   for (const name of ['Pause', 'Undo']) expect(screen.queryByRole('button', { name })).toBeNull();
   press('u');
@@ -398,8 +399,8 @@ it('at the end card only its doors lead on: undo from behind it would have no wo
   expect(house.state().beat).toBe('end');
 });
 
-it('a stroke that misses offers to be made for one', async () => {
-  const house = await openHouse();
+it('a cut that misses the opening’s target offers “Cut it for me”', async () => {
+  const house = await renderApp();
   house.until(({ asked }) => asked === 'cut');
   act(() => house.theatre.app.actions.cut(['harbour']));
   const toast = screen.getByText(/leaves South Mumbai joined/).parentElement!;
@@ -408,11 +409,11 @@ it('a stroke that misses offers to be made for one', async () => {
   expect(house.state().notice).toBeNull();
 });
 
-describe('the first still', () => {
-  it('has its one heading of words, three languages and Skip', async () => {
-    const house = await openHouse({ language: 'hi' });
+describe('the first screen', () => {
+  it('offers three languages and a Skip button that ends the opening', async () => {
+    const house = await renderApp({ language: 'hi' });
     for (const name of ['English', 'Hinglish', 'हिन्दी']) {
-      // Without styles: in the header's row, in its menu, and on a phone's map.
+      // Without CSS, all three pickers are present: header row, header menu and mobile map.
       expect(screen.getAllByRole('button', { name, hidden: true })).toHaveLength(3);
     }
     for (const chosen of screen.getAllByRole('button', { name: 'हिन्दी' })) {

@@ -1,32 +1,35 @@
-/** Real runs, and what the page says of them: for tests that read whole sentences. */
+/** Helpers for tests that check the text generated from real runs. */
 import type { Simulation } from '../../src/engine/index.ts';
 import { runProof } from '../../src/ui/proof/run-proof.ts';
 import type { RunProof } from '../../src/ui/proof/run-proof.ts';
-import { caseOf } from '../../src/ui/told/evidence.ts';
-import { en } from '../../src/words/en.ts';
-import type { Messages } from '../../src/words/en.ts';
-import { hiLatn } from '../../src/words/hi-latn.ts';
-import { hi } from '../../src/words/hi.ts';
-import type { ProofMessages } from '../../src/words/load-proof.ts';
-import { en as proofEn } from '../../src/words/proof/en.ts';
-import { hiLatn as proofHiLatn } from '../../src/words/proof/hi-latn.ts';
-import { hi as proofHi } from '../../src/words/proof/hi.ts';
+import { evidenceContext } from '../../src/ui/text/evidence.ts';
+import { en } from '../../src/i18n/en.ts';
+import type { Messages } from '../../src/i18n/en.ts';
+import { hiLatn } from '../../src/i18n/hi-latn.ts';
+import { hi } from '../../src/i18n/hi.ts';
+import type { ProofMessages } from '../../src/i18n/load-proof.ts';
+import { en as proofEn } from '../../src/i18n/proof/en.ts';
+import { hiLatn as proofHiLatn } from '../../src/i18n/proof/hi-latn.ts';
+import { hi as proofHi } from '../../src/i18n/proof/hi.ts';
 
 export * from '../engine/runs.ts';
 
-export interface Tongue {
+export interface ProofCatalogues {
   readonly words: Messages;
   readonly says: ProofMessages;
 }
 
-export const EN: Tongue = { words: en, says: proofEn };
-export const HI_LATN: Tongue = { words: hiLatn, says: proofHiLatn };
-export const HI: Tongue = { words: hi, says: proofHi };
+export const EN: ProofCatalogues = { words: en, says: proofEn };
+export const HI_LATN: ProofCatalogues = { words: hiLatn, says: proofHiLatn };
+export const HI: ProofCatalogues = { words: hi, says: proofHi };
 
-/** What See why says of a run's contradictions, in their order. */
-export function saidOf(simulation: Simulation, { words, says }: Tongue = EN): RunProof[] {
+/** The "See why" explanations of a run's violations, in order. */
+export function violationProofs(
+  simulation: Simulation,
+  { words, says }: ProofCatalogues = EN,
+): RunProof[] {
   const { scenario, history, run } = simulation;
-  const all = caseOf(words, scenario, history);
+  const all = evidenceContext(words, scenario, history);
   const acts = [...scenario.timeline, ...run.interventions];
   return simulation.measures().violations.map((one) => runProof(says, all, one, acts));
 }

@@ -3,20 +3,20 @@ import { MUMBAI } from '../../src/atlas/mumbai.ts';
 import { india } from '../../src/engine/scenario/library/india.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import type { Scenario } from '../../src/engine/index.ts';
-import { isAroundMumbai, isDrawnStage } from '../../src/ui/told/drawn-stage.ts';
+import { isAroundMumbai, isDrawnTopology } from '../../src/ui/text/map-choice.ts';
 import { atlasOf } from '../../src/ui/map/scenario-atlas.ts';
 import { mapModel } from '../../src/ui/page/map/map-model.ts';
-import { initialState, restingSlice } from '../../src/store/run/initial.ts';
-import { NOTHING_SAVED } from '../../src/store/files/saved.ts';
-import { overlaps, squareAround } from '../../src/view/geometry.ts';
-import { layOut } from '../../src/view/layout.ts';
-import { en } from '../../src/words/en.ts';
+import { initialState, initialSummary } from '../../src/store/run/initial.ts';
+import { NOTHING_SAVED } from '../../src/store/persistence/saved.ts';
+import { overlaps, squareAround } from '../../src/render/geometry.ts';
+import { layOut } from '../../src/render/layout.ts';
+import { en } from '../../src/i18n/en.ts';
 
 const SIZE = { width: 704, height: 659 };
 const client = mumbai.clients[0];
 if (!client) throw new Error('the stage has a phone');
 
-const stage = (
+const scenarioWith = (
   places: readonly (readonly [string, number, number])[],
   fibres: readonly (readonly [string, string, string])[],
   hosts: readonly string[],
@@ -39,18 +39,18 @@ const layoutOf = (scenario: Scenario) =>
     scenario.hosts.map(({ id }) => ({ host: id, name: id, shortName: id, value: '600' })),
   );
 
-describe('the atlas of a scenario', () => {
-  it('is drawn by hand for the built-in one, and for no other', () => {
-    expect(isDrawnStage(mumbai)).toBe(true);
+describe('the map geometry of a scenario', () => {
+  it('uses the hand-drawn map only for the unmodified Mumbai scenario', () => {
+    expect(isDrawnTopology(mumbai)).toBe(true);
     const [asha, ...others] = mumbai.clients;
     if (!asha) throw new Error('the stage has two phones');
     const moved = { ...asha, site: 'vashi', host: 'vashi', lon: 72.9986, lat: 19.0631 };
-    expect(isDrawnStage({ ...mumbai, clients: [moved, ...others] })).toBe(false);
-    expect(isDrawnStage({ ...mumbai, fibres: mumbai.fibres.slice(1) })).toBe(false);
+    expect(isDrawnTopology({ ...mumbai, clients: [moved, ...others] })).toBe(false);
+    expect(isDrawnTopology({ ...mumbai, fibres: mumbai.fibres.slice(1) })).toBe(false);
   });
 
-  it('has exactly the nodes, cables, signs and phones of a file from elsewhere', () => {
-    const own = stage(
+  it('contains exactly the sites, links, replicas and clients of a custom scenario', () => {
+    const own = scenarioWith(
       [
         ['pune', 73.85, 18.52],
         ['hub', 73.4, 18.75],
@@ -78,17 +78,17 @@ describe('the atlas of a scenario', () => {
     }
   });
 
-  it('draws a single place at a pole somewhere finite', () => {
-    const node = layoutOf(stage([['pole', 0, 90]], [], ['pole'])).nodes['pole'];
+  it('gives finite coordinates to a single site at the pole', () => {
+    const node = layoutOf(scenarioWith([['pole', 0, 90]], [], ['pole'])).nodes['pole'];
     expect(Number.isFinite(node?.x) && Number.isFinite(node?.y)).toBe(true);
   });
 
-  it('keeps what is known of a place and a cable it knows', () => {
+  it('reuses the hand-drawn geometry of known sites and links', () => {
     const subset = { ...mumbai, fibres: mumbai.fibres.slice(1) };
     const atlas = atlasOf(subset);
     expect(atlas.cables).toEqual(MUMBAI.cables.slice(1));
     expect(atlas.signs).toEqual(MUMBAI.signs);
-    // Nothing is in the way: each sign stands where it was drawn.
+    // With no collisions, each value label keeps its hand-drawn position.
     const texts = subset.hosts.map(({ id }) => ({
       host: id,
       name: id,
@@ -108,7 +108,7 @@ describe('the atlas of a scenario', () => {
     );
   });
 
-  it('hides no place behind a sign, whatever is left out of Mumbai or added to it', () => {
+  it('never covers a site or label with a value label when Mumbai sites are added or removed', () => {
     const own = mumbai.sites.map(({ id, lon, lat }) => [id, lon, lat] as const);
     const added = [
       ['dadar', 72.8428, 19.0178],
@@ -120,7 +120,7 @@ describe('the atlas of a scenario', () => {
     for (const places of left.flatMap((some) => [some, ...added.map((one) => [...some, one])])) {
       const ids = places.map(([id]) => id);
       const fibres = ids.slice(1).map((id) => [`to-${id}`, ids[0]!, id] as const);
-      const atlas = { ...atlasOf(stage(places, fibres, ids)), rings: [], lakes: [] };
+      const atlas = { ...atlasOf(scenarioWith(places, fibres, ids)), rings: [], lakes: [] };
       for (const [width, height] of [
         [704, 659],
         [390, 437],
@@ -139,7 +139,7 @@ describe('the atlas of a scenario', () => {
     }
   });
 
-  it('keeps a city readable when one place is far away: that one stands at the edge, and says so', () => {
+  it('moves a distant site to the edge and labels its distance, keeping the city readable', () => {
     const pune = { id: 'pune', lon: 73.86, lat: 18.52 };
     const own: Scenario = {
       ...mumbai,
@@ -154,7 +154,7 @@ describe('the atlas of a scenario', () => {
     const wide = ({ nodes }: typeof layout): number =>
       (nodes['vashi']?.x ?? 0) - (nodes['worli']?.x ?? 0);
     expect(wide(layout)).toBeGreaterThan(0.6 * wide(home));
-    // South-east of all others, as it is.
+    // Pune is still drawn to the south-east.
     const at = layout.nodes['pune']!;
     for (const host of Object.keys(MUMBAI.hosts)) {
       expect(at.x).toBeGreaterThan(layout.nodes[host]!.x);
@@ -165,13 +165,13 @@ describe('the atlas of a scenario', () => {
     }
     const [sign] = mapModel(
       en,
-      { ...initialState(NOTHING_SAVED, false), scenario: own, slice: restingSlice(own) },
+      { ...initialState(NOTHING_SAVED, false), scenario: own, slice: initialSummary(own) },
       [],
       false,
       atlas,
     ).signs.slice(-1);
     expect(sign?.label).toContain('115\u00a0km');
-    // Two cities are a country's matter.
+    // Scenarios with several cities use the country map.
     expect(isAroundMumbai(india)).toBe(false);
   });
 });

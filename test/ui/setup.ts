@@ -4,10 +4,10 @@ import { cleanup } from '@testing-library/react';
 import { afterAll, afterEach, beforeAll, vi } from 'vitest';
 import { fetchPanels } from '../../src/ui/page/panels.tsx';
 
-// As on a page that was touched: the panels are there before one is opened.
+// Preloads the panels, as the real page does after the first interaction.
 beforeAll(() => fetchPanels('en'));
 afterEach(cleanup);
-// The next file finds whole what this one began to fetch.
+// Finishes pending dynamic imports so that the next test file sees fully loaded modules.
 afterAll(() => vi.dynamicImportSettled());
 
 /*

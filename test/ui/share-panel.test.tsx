@@ -1,23 +1,23 @@
-/** Share: what the panel lets one choose is what the link says, and what its reader finds. */
+/** The Share panel: its options must reach the link and take effect for the recipient. */
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { decodeLink } from '../../src/share/link.ts';
-import type { Link } from '../../src/share/link.ts';
-import { openHouse } from './house.tsx';
-import type { House } from './house.tsx';
+import type { LinkContent } from '../../src/share/link.ts';
+import { renderApp } from './render-app.tsx';
+import type { RenderedApp } from './render-app.tsx';
 import { ISLAND } from './runs.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
-/** A chunk is on its way; how long that takes on a busy machine says nothing. */
+/** Generous timeout, because lazy chunks load slowly on a busy machine. */
 const SOON = { timeout: 60_000 };
 
 const heal = { kind: 'heal', at: 1, fibres: ISLAND } as const;
 const timeline = Array.from({ length: 4000 }, () => ({ ...heal, fibres: [...ISLAND] }));
 
-it('saves the run as a file, which opens as the same run', async () => {
-  const house = await openHouse({ free: true });
+it('a run too large for a link can be saved as a file and reopened unchanged', async () => {
+  const house = await renderApp({ free: true });
   const { actions } = house.theatre.app;
   actions.openFile(JSON.stringify({ ...mumbai, name: 'long', timeline }));
   house.until(({ scenario }) => scenario.name === 'long');
@@ -47,40 +47,40 @@ it('saves the run as a file, which opens as the same run', async () => {
 
 const shareButton = () => screen.getByRole('button', { name: 'Share' });
 
-/** What the panel's link says now. */
-function said(): Link {
+/** Decodes the link currently shown in the Share panel. */
+function currentLink(): LinkContent {
   const field = screen.getByRole<HTMLInputElement>('textbox', { name: 'Link' });
   const decoded = decodeLink(field.value);
   if (!decoded.ok) throw new Error(decoded.problem.kind);
   return decoded.value;
 }
 
-/** Free play, a few seconds in. */
-async function playing(): Promise<House> {
-  const house = await openHouse({ free: true });
+/** Opens free play and plays 5 s. */
+async function playing(): Promise<RenderedApp> {
+  const house = await renderApp({ free: true });
   house.theatre.app.actions.setSpeed(1);
   house.until(({ slice }) => slice.time > 5_000_000);
   return house;
 }
 
-it('holds the moment while it is open, and every choice goes into the link', async () => {
+it('the Share panel pauses time while open and encodes every option in the link', async () => {
   const house = await playing();
   fireEvent.click(shareButton());
   const { playhead } = house.state();
   house.settle();
   expect(house.state()).toMatchObject({ playhead, playing: true });
   const { slice } = house.state();
-  expect(said()).toMatchObject({ playhead, prefixHash: slice.prefixHash, title: null });
+  expect(currentLink()).toMatchObject({ playhead, prefixHash: slice.prefixHash, title: null });
 
   fireEvent.change(screen.getByRole('textbox', { name: 'Title, if you like' }), {
     target: { value: 'Who pays twice?' },
   });
   fireEvent.click(screen.getByRole('radio', { name: 'only play and compare' }));
   fireEvent.click(screen.getByRole('radio', { name: /^3\ss earlier$/ }));
-  // Whoever should see it come wants it to move.
+  // Choosing an earlier start also enables autoplay.
   expect(screen.getByRole('checkbox', { name: 'Plays at once' })).toBeChecked();
   fireEvent.click(screen.getByRole('checkbox', { name: 'In my language' }));
-  expect(said()).toMatchObject({
+  expect(currentLink()).toMatchObject({
     title: 'Who pays twice?',
     lock: 'play',
     playing: true,
@@ -97,32 +97,32 @@ it('holds the moment while it is open, and every choice goes into the link', asy
   house.until((state) => state.playhead > playhead);
 });
 
-it('above a locked run stand its title and the way to a copy of one’s own', async () => {
+it('a locked link shows its title and blocks interventions until “Make my own copy” is clicked', async () => {
   const house = await playing();
   const { actions } = house.theatre.app;
   const { fragment } = actions.link({ title: 'Only <b>look</b>', lock: 'play' });
   actions.openLink(fragment);
   house.settle();
-  const lent = await screen.findByRole('complementary', { name: 'This link' }, SOON);
-  expect(lent).toHaveTextContent('Only <b>look</b>');
+  const banner = await screen.findByRole('complementary', { name: 'This link' }, SOON);
+  expect(banner).toHaveTextContent('Only <b>look</b>');
   fireEvent.click(screen.getByRole('button', { name: /^Asha.*pay/i }));
   expect(await screen.findByText(/Press “Make my own copy” to change it/, {}, SOON)).toBeVisible();
   expect(house.state().run.interventions).toEqual([]);
-  // What may be done is at hand, and nothing else is asked for.
+  // The caption suggests no blocked action, and the banner offers the allowed comparison.
   expect(document.querySelector('.caption')).toHaveTextContent(
     /^Every replica can reach every other\.$/,
   );
-  fireEvent.click(within(lent).getByRole('button', { name: 'Compare the modes' }));
+  fireEvent.click(within(banner).getByRole('button', { name: 'Compare the modes' }));
   house.until(({ lanes }) => lanes.length > 0);
   actions.compare([]);
   house.until(({ lanes }) => lanes.length === 0);
-  fireEvent.click(within(lent).getByRole('button', { name: 'Make my own copy' }));
+  fireEvent.click(within(banner).getByRole('button', { name: 'Make my own copy' }));
   fireEvent.click(screen.getByRole('button', { name: /^Asha.*pay/i }));
   house.until(({ run }) => run.interventions.length === 1);
-  expect(lent).toHaveTextContent('Only <b>look</b>');
+  expect(banner).toHaveTextContent('Only <b>look</b>');
 });
 
-it('shows a code to a class, and says when phones may fail to read it', async () => {
+it('shows a QR code and warns when the link may be too long to scan', async () => {
   const address = vi.spyOn(location, 'href', 'get').mockReturnValue('https://school.example/');
   onTestFinished(() => address.mockRestore());
   const house = await playing();
@@ -138,7 +138,7 @@ it('shows a code to a class, and says when phones may fail to read it', async ()
   expect(screen.queryByRole('dialog', { name: 'QR code of this link' })).toBeNull();
   fireEvent.click(screen.getByRole('button', { name: 'Close' }));
 
-  // A system of one's own goes along whole.
+  // A custom scenario is embedded in full, which makes the link long.
   house.theatre.app.actions.openFile(JSON.stringify({ ...mumbai, name: 'own', duration: 7 }));
   house.until(({ scenario }) => scenario.name === 'own');
   house.settle();
@@ -148,7 +148,7 @@ it('shows a code to a class, and says when phones may fail to read it', async ()
   expect(dense).toHaveTextContent(/^This link has [\d,]+ characters\. Some phones may fail/);
 });
 
-it('takes other branchs along by itself only while one of them is being compared', async () => {
+it('includes other branches in the link by default only while one is being compared', async () => {
   const house = await playing();
   const { actions } = house.theatre.app;
   actions.cut(ISLAND);
@@ -164,21 +164,23 @@ it('takes other branchs along by itself only while one of them is being compared
 
   fireEvent.click(shareButton());
   expect(tick()).not.toBeChecked();
-  expect(said().branches).toEqual([]);
+  expect(currentLink().branches).toEqual([]);
 
   act(() => actions.openPanel('time'));
   act(() => actions.travel({ kind: 'compare', branch: left!.id }));
   fireEvent.click(shareButton());
   expect(tick()).toBeChecked();
-  expect(said().branches).toHaveLength(1);
+  expect(currentLink().branches).toHaveLength(1);
 
-  // With its words the comparison ends.
+  // Closing the panel ends the branch comparison.
   act(() => actions.openPanel(null));
   expect(house.state().travels?.beside).toBeNull();
 });
 
-/** What the browser lets one do with a link; it forgets that with the test. */
-function browserHas(powers: Partial<Record<'clipboard' | 'share' | 'execCommand', unknown>>): void {
+/** Stubs the browser's clipboard and share APIs until the test ends. */
+function stubBrowserApis(
+  powers: Partial<Record<'clipboard' | 'share' | 'execCommand', unknown>>,
+): void {
   const { execCommand, ...ofNavigator } = powers;
   const change = (of: object, name: string, value: unknown) => {
     const before = Object.getOwnPropertyDescriptor(of, name);
@@ -194,13 +196,13 @@ function browserHas(powers: Partial<Record<'clipboard' | 'share' | 'execCommand'
 
 const linkField = () => screen.getByRole<HTMLInputElement>('textbox', { name: 'Link' });
 
-/** What is selected to be copied. */
+/** The selected text of the focused input. */
 function selected(): string {
   const { value, selectionStart, selectionEnd } = document.activeElement as HTMLInputElement;
   return value.slice(selectionStart ?? 0, selectionEnd ?? 0);
 }
 
-it('copies a link where plain http has no clipboard, and else selects it and says so', async () => {
+it('without the Clipboard API, copies via execCommand, or selects the link for manual copying', async () => {
   await playing();
   const copied: string[] = [];
   let allowed = true;
@@ -208,7 +210,7 @@ it('copies a link where plain http has no clipboard, and else selects it and say
     if (allowed) copied.push(selected());
     return allowed;
   };
-  browserHas({ clipboard: undefined, execCommand });
+  stubBrowserApis({ clipboard: undefined, execCommand });
   fireEvent.click(shareButton());
   const button = screen.getByRole('button', { name: 'Copy the link' });
   button.focus();
@@ -223,11 +225,11 @@ it('copies a link where plain http has no clipboard, and else selects it and say
   expect(selected()).toBe(linkField().value);
 });
 
-it('offers the link to be copied when it may not be sent, and nothing after a change of mind', async () => {
+it('selects the link for copying if sharing is not allowed, but not if the user cancels', async () => {
   await playing();
   let refusal = 'AbortError';
   const share = vi.fn(() => Promise.reject(new DOMException('no', refusal)));
-  browserHas({ share });
+  stubBrowserApis({ share });
   fireEvent.click(shareButton());
   const button = screen.getByRole('button', { name: 'Send …' });
   button.focus();

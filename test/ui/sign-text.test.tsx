@@ -1,41 +1,41 @@
-/** What a sign and a phone have room for of a list or a page, and digits that turn beside a word. */
+/** How lists and text are abbreviated on the map's value labels, and how digits animate. */
 import { render } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import type { Shown } from '../../src/engine/index.ts';
+import type { DisplayValue } from '../../src/engine/index.ts';
 import { MUMBAI } from '../../src/atlas/mumbai.ts';
-import { shownText, signText } from '../../src/ui/base/shown-text.ts';
+import { displayValueText, signText } from '../../src/ui/base/value-text.ts';
 import { MapStage } from '../../src/ui/map/map-stage.tsx';
-import { wordsAbout } from '../../src/words/kept/page/index.ts';
-import { LANGUAGES, loadWords } from '../../src/words/load.ts';
+import { wordsAbout } from '../../src/i18n/datatypes/page/index.ts';
+import { LANGUAGE_CHOICES, loadWords } from '../../src/i18n/load.ts';
 
-const list = (...items: string[]): Shown => ({ as: 'list', items });
-const page = (...items: string[]): Shown => ({ as: 'lines', items });
+const list = (...items: string[]): DisplayValue => ({ as: 'list', items });
+const page = (...items: string[]): DisplayValue => ({ as: 'lines', items });
 
-test.each(LANGUAGES)('$name: what is empty says so', async ({ id }) => {
+test.each(LANGUAGE_CHOICES)('$name: an empty list or text is shown as “empty”', async ({ id }) => {
   const empty = { en: 'empty', 'hi-Latn': 'khaali', hi: 'ख़ाली' }[id];
-  for (const [kept, shown] of [
+  for (const [kind, shown] of [
     ['list', list()],
     ['text', page('')],
   ] as const) {
-    const words = await wordsAbout(await loadWords(id), id, kept);
+    const words = await wordsAbout(await loadWords(id), id, kind);
     expect(signText(words, shown, 0)).toBe(empty);
-    expect(shownText(words, shown, 0)).toBe(empty);
+    expect(displayValueText(words, shown, 0)).toBe(empty);
   }
 });
 
-test('no word on a sign is cut in two, and all that is there is seen to be there', async () => {
+test('a value label truncates at word boundaries and indicates omitted content', async () => {
   const words = await wordsAbout(await loadWords('en'), 'en', 'list');
-  const told = (shown: Shown) => signText(words, shown, 1);
-  expect(told(list('diyas', 'lamps'))).toBe('diyas, lamps');
-  expect(told(list('diyas', 'lamps', 'rangoli'))).toBe('rangoli +2');
-  expect(told(page('Meera brings sweets. Kabir brings lamps. '))).toBe('Meera… Kabir…');
-  expect(told(page('Diwali: laddoos diyas flowers '))).toBe('…diyas flowers');
-  expect(told({ as: 'versions', items: ['diyas, lamps', 'diyas, sweets'], all: [] })).toBe(
+  const labelOf = (shown: DisplayValue) => signText(words, shown, 1);
+  expect(labelOf(list('diyas', 'lamps'))).toBe('diyas, lamps');
+  expect(labelOf(list('diyas', 'lamps', 'rangoli'))).toBe('rangoli +2');
+  expect(labelOf(page('Meera brings sweets. Kabir brings lamps. '))).toBe('Meera… Kabir…');
+  expect(labelOf(page('Diwali: laddoos diyas flowers '))).toBe('…diyas flowers');
+  expect(labelOf({ as: 'versions', items: ['diyas, lamps', 'diyas, sweets'], all: [] })).toBe(
     'differ',
   );
 });
 
-test('a digit that comes where a word stood turns alone', () => {
+test('when a number before a unit gains a digit, only that digit animates', () => {
   const model = (value: string) => ({
     signs: Object.keys(MUMBAI.hosts).map((host) => ({
       host,

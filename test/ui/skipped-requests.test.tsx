@@ -4,19 +4,19 @@ import { expect, test, vi } from 'vitest';
 import type { Intervention } from '../../src/engine/index.ts';
 import { ms } from '../engine/runs.ts';
 import { pays, reads, triangle } from '../engine/small.ts';
-import { openHouse } from './house.tsx';
+import { renderApp } from './render-app.tsx';
 
 vi.setConfig({ testTimeout: 120_000 });
 
 async function played(timeline: Intervention[]) {
-  const house = await openHouse({ free: true });
+  const house = await renderApp({ free: true });
   house.settle();
   house.theatre.app.actions.openFile(JSON.stringify(triangle({}, { timeline })));
   house.until(({ scenario, slice }) => scenario.name === 'triangle' && slice.time > ms(1500));
   return house;
 }
 
-test('requests of a busy client are reported, once', async () => {
+test('reports once the requests that were skipped because their client was busy', async () => {
   const house = await played([pays(1000, 'east', 5), reads(1001, 'east'), reads(1001.5, 'east')]);
   const said = /^2 requests were skipped\. The first: east, at 1\.001.s\. A client waits/i;
   expect(await screen.findByText(said, {}, { timeout: 60_000 })).toBeVisible();
@@ -25,7 +25,7 @@ test('requests of a busy client are reported, once', async () => {
   expect(house.theatre.state().notice).toBeNull();
 });
 
-test('those of one file are not reported of the next', async () => {
+test('clears the skipped-requests notice when another file is opened', async () => {
   const house = await played([pays(1000, 'east', 5), reads(1001, 'east')]);
   expect(house.theatre.state().notice?.key).toBe('skipped');
   house.theatre.app.actions.openFile(JSON.stringify(triangle({}, { name: 'next' })));
@@ -33,7 +33,7 @@ test('those of one file are not reported of the next', async () => {
   expect(house.theatre.state().notice).toBeNull();
 });
 
-test('requests that were all sent are not', async () => {
+test('shows no skipped-requests notice if all requests were sent', async () => {
   const house = await played([pays(1000, 'east', 5), reads(1200, 'east'), reads(1200, 'west')]);
   expect(house.theatre.state().slice.operations).toHaveLength(3);
   expect(house.theatre.state().notice).toBeNull();

@@ -1,28 +1,28 @@
-/** Who stands beside whom in the space-time diagram, and what lies between them. */
+/** The order of the lifelines in the space-time diagram, and the partition bands between them. */
 import { describe, expect, test } from 'vitest';
 import { mumbai } from '../../src/engine/index.ts';
 import type { Intervention } from '../../src/engine/index.ts';
-import { linesOf } from '../../src/ui/panels/space-time/lines.ts';
-import type { Lines } from '../../src/ui/panels/space-time/lines.ts';
+import { lifelinesOf } from '../../src/ui/panels/space-time/lifelines.ts';
+import type { LifelineLayout } from '../../src/ui/panels/space-time/lifelines.ts';
 import { ISLAND, ms } from '../engine/runs.ts';
 
 const fibresOf = (id: string): string[] => mumbai.cuts.find((cut) => cut.id === id)!.fibres;
 const [SUBURBS, NAVI] = [fibresOf('western-suburbs'), fibresOf('navi-mumbai')];
 const ALL = { from: 0, to: ms(10_000) };
 
-const linesBy = (acts: readonly Intervention[], span = ALL): Lines =>
-  linesOf(mumbai, acts, [0, 1], span);
-const namesOf = ({ lines }: Lines): string[] =>
+const linesBy = (acts: readonly Intervention[], span = ALL): LifelineLayout =>
+  lifelinesOf(mumbai, acts, [0, 1], span);
+const namesOf = ({ lines }: LifelineLayout): string[] =>
   lines.map(({ end }) => (end < 0 ? mumbai.clients[-1 - end]! : mumbai.hosts[end]!).id);
 
-describe('the lines', () => {
-  test('put people outside, each on the side of the copy he asks', () => {
+describe('lifelines in the space-time diagram', () => {
+  test('put clients outermost, each on the side of the replica that it uses', () => {
     const names = namesOf(linesBy([]));
     expect([names[0], names.at(-1)]).toEqual(['asha', 'ravi']);
     expect(names.slice(1, -1).toSorted()).toEqual(mumbai.hosts.map(({ id }) => id).toSorted());
   });
 
-  test('put together who can talk, so that a cut is one band between two lines', () => {
+  test('group connected replicas so that a partition is a single band', () => {
     const cut = { kind: 'cut', at: ms(1000), fibres: SUBURBS } as const;
     const lines = linesBy([cut, { kind: 'heal', at: ms(3000), fibres: [SUBURBS[0]!] }]);
     const [parting, ...others] = lines.partings;
@@ -33,7 +33,7 @@ describe('the lines', () => {
     expect([above, below]).toContain('andheri');
   });
 
-  test('show two cuts at once as the bands that each of them makes', () => {
+  test('show overlapping partitions as separate bands', () => {
     const lines = linesBy([
       { kind: 'cut', at: ms(1000), fibres: ISLAND },
       { kind: 'cut', at: ms(2000), fibres: NAVI.filter((id) => !ISLAND.includes(id)) },
@@ -46,7 +46,7 @@ describe('the lines', () => {
     ]);
   });
 
-  test('forget a cut that was healed before the picture begins', () => {
+  test('omit a partition that healed before the visible range', () => {
     const acts: Intervention[] = [
       { kind: 'cut', at: ms(1000), fibres: ISLAND },
       { kind: 'heal', at: ms(2000), fibres: ISLAND },
@@ -55,7 +55,7 @@ describe('the lines', () => {
     expect(linesBy(acts, { from: ms(1500), to: ms(3000) }).partings).toHaveLength(1);
   });
 
-  test('tell when a copy was down or paused; one that is down cannot be paused', () => {
+  test('mark when a replica was down or paused, ignoring a pause while it is down', () => {
     const act = (kind: 'crash' | 'restart' | 'pause' | 'resume', at: number): Intervention => ({
       kind,
       at: ms(at),

@@ -1,20 +1,20 @@
-/** Every message that copies and clients send has its sentence, in every language, from real runs. */
+/** Every kind of message, taken from real runs, must have a description in every language. */
 import { describe, expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { DynamoMessage, Intervention, RaftMessage, Run } from '../../src/engine/index.ts';
-import { RunLog } from '../../src/records/run-log.ts';
-import type { ToldMessage } from '../../src/store/jobs/weaving.ts';
-import { placesOf } from '../../src/ui/told/places.ts';
+import { RunLog } from '../../src/history-io/run-log.ts';
+import type { DiagramMessageDetails } from '../../src/store/jobs/diagram-store.ts';
+import { placesOf } from '../../src/ui/text/places.ts';
 import { contentsText, fateText } from '../../src/ui/panels/space-time/message-text.ts';
-import type { Tongue } from '../../src/ui/panels/space-time/tongue.ts';
-import { loadInside } from '../../src/words/load-inside.ts';
-import { loadSpaceTime } from '../../src/words/load-space-time.ts';
-import { LANGUAGES, loadWords } from '../../src/words/load.ts';
-import { knownAt } from '../../src/worker/weave/known.ts';
-import { tellMessage } from '../../src/worker/weave/tell.ts';
+import type { DiagramTextContext } from '../../src/ui/panels/space-time/text-context.ts';
+import { loadInside } from '../../src/i18n/load-inside.ts';
+import { loadSpaceTime } from '../../src/i18n/load-space-time.ts';
+import { LANGUAGE_CHOICES, loadWords } from '../../src/i18n/load.ts';
+import { logViewAt } from '../../src/worker/space-time/known.ts';
+import { diagramMessageDetails } from '../../src/worker/space-time/message-details.ts';
 import { ISLAND, check, ms, pay, runOf } from '../engine/runs.ts';
 
-/** What a client's own messages are, and all that copies tell each other. */
+/** All client and replica message kinds. */
 const KINDS: Readonly<Record<(RaftMessage | DynamoMessage)['kind'] | 'request' | 'reply', true>> = {
   request: true,
   reply: true,
@@ -51,7 +51,7 @@ const ACTS: Intervention[] = [
   pay(ms(2000), 'ravi', 50),
   { kind: 'heal', at: ms(4000), fibres: ISLAND },
   check(ms(4050), 'asha'),
-  // Sleeps through the election, and then still takes the old leader for one.
+  // Worli is paused through the election, so it resumes still following the old leader.
   { kind: 'pause', at: ms(5900), host: 'worli' },
   { kind: 'crash', at: ms(6000), host: 'bkc' },
   pay(ms(6010), 'ravi', 10),
@@ -61,27 +61,27 @@ const ACTS: Intervention[] = [
   check(ms(9000), 'ravi'),
 ];
 
-/** A few messages of each kind and fate. */
-function toldOf(run: Run): ToldMessage[] {
+/** Details of up to four messages for each combination of kind and outcome. */
+function sampleMessages(run: Run): DiagramMessageDetails[] {
   const log = new RunLog();
   const simulation = createSimulation(run, { observers: () => [log] });
   simulation.runUntil(ms(14_000));
-  const known = knownAt(log, simulation, simulation.now);
+  const known = logViewAt(log, simulation, simulation.now);
   const counts = new Map<string, number>();
   return known.passages.flatMap((passage) => {
     const { kind, fate, messageClass, death } = passage.flight;
     const key = [kind, fate, messageClass, death?.why].join('/');
     const count = (counts.get(key) ?? 0) + 1;
     counts.set(key, count);
-    return count > 4 ? [] : [tellMessage(known, simulation.replicas.length, passage)];
+    return count > 4 ? [] : [diagramMessageDetails(known, simulation.replicas.length, passage)];
   });
 }
 
-describe('messages in words', async () => {
-  // Customers come often enough to meet a copy that is behind, and a leader that is none any more.
+describe('message descriptions in the space-time diagram', async () => {
+  // Enough traffic for requests to hit a lagging replica and a deposed leader.
   const crowd = [{ path: 'crowd.size', value: 12 }];
   const blocking = [...crowd, { path: 'services.main.readRepair', value: 'blocking' }];
-  // No other way to what a copy has missed.
+  // Makes anti-entropy the only way for a replica to catch up.
   const often = [
     { path: 'services.main.dynamo.antiEntropyInterval', value: ms(300) },
     { path: 'services.main.dynamo.hintedHandoff', value: false },
@@ -102,36 +102,41 @@ describe('messages in words', async () => {
     mode,
   }));
   const switched = [...ACTS, ...turning].toSorted((a, b) => a.at - b.at);
-  const told = [
-    ...toldOf(runOf({ mode: 'ap', interventions: switched, settings: crowd })),
-    ...toldOf(runOf({ mode: 'cp', interventions: ACTS, settings: crowd })),
-    ...toldOf(runOf({ mode: 'cp', interventions: ACTS, settings: short })),
-    ...toldOf(runOf({ mode: 'ap', interventions: ACTS, settings: crowd })),
-    ...toldOf(runOf({ mode: 'tunable', interventions: ACTS, settings: [...blocking, ...often] })),
-    ...toldOf(runOf({ mode: 'tunable', interventions: ACTS, settings: members })),
+  const samples = [
+    ...sampleMessages(runOf({ mode: 'ap', interventions: switched, settings: crowd })),
+    ...sampleMessages(runOf({ mode: 'cp', interventions: ACTS, settings: crowd })),
+    ...sampleMessages(runOf({ mode: 'cp', interventions: ACTS, settings: short })),
+    ...sampleMessages(runOf({ mode: 'ap', interventions: ACTS, settings: crowd })),
+    ...sampleMessages(
+      runOf({ mode: 'tunable', interventions: ACTS, settings: [...blocking, ...often] }),
+    ),
+    ...sampleMessages(runOf({ mode: 'tunable', interventions: ACTS, settings: members })),
   ];
   const { scenario } = createSimulation(runOf({ settings: crowd }));
-  const tongues = await Promise.all(
-    LANGUAGES.map(async ({ id }): Promise<Tongue> => {
+  const contexts = await Promise.all(
+    LANGUAGE_CHOICES.map(async ({ id }): Promise<DiagramTextContext> => {
       const words = await loadWords(id);
       const [inside, says] = await Promise.all([loadInside(id), loadSpaceTime(id)]);
       return { words, inside, says, scenario, places: placesOf(words, scenario) };
     }),
   );
 
-  test('every kind was sent', () => {
-    const sent = new Set(told.map(({ message }) => message.kind));
+  test('the sample runs cover every message kind', () => {
+    const sent = new Set(samples.map(({ message }) => message.kind));
     expect([...sent].toSorted()).toEqual(Object.keys(KINDS).toSorted());
   });
 
-  test.each(LANGUAGES.map(({ name }, at) => [name, at] as const))('%s', (_, at) => {
-    const tongue = tongues[at]!;
-    for (const each of told) {
-      const text = contentsText(tongue, each);
-      expect(text).toMatch(/^\S.*[.?।]$/u);
-      expect(text).not.toMatch(/undefined|NaN|\[object/);
-      expect(fateText(tongue, each.message)).toMatch(/[.।]$/u);
-      expect(each.beginning).not.toBeNull();
-    }
-  });
+  test.each(LANGUAGE_CHOICES.map(({ name }, at) => [name, at] as const))(
+    'every message has a complete description in %s',
+    (_, at) => {
+      const context = contexts[at]!;
+      for (const each of samples) {
+        const text = contentsText(context, each);
+        expect(text).toMatch(/^\S.*[.?।]$/u);
+        expect(text).not.toMatch(/undefined|NaN|\[object/);
+        expect(fateText(context, each.message)).toMatch(/[.।]$/u);
+        expect(each.beginning).not.toBeNull();
+      }
+    },
+  );
 });

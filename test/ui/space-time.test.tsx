@@ -1,49 +1,49 @@
-/** The space-time diagram by its roles, on the real application and a real weaver. */
+/** The space-time diagram in the real app, with the real diagram builder running in-process. */
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { weaveOf } from '../../src/store/jobs/weaving.ts';
-import { openLoom } from '../worker/loom.ts';
-import type { Loom } from '../worker/loom.ts';
-import { openHouse, openMenu } from './house.tsx';
-import type { House } from './house.tsx';
+import { diagramStoreOf } from '../../src/store/jobs/diagram-store.ts';
+import { openDiagramHarness } from '../worker/diagram-harness.ts';
+import type { DiagramHarness } from '../worker/diagram-harness.ts';
+import { renderApp, openMenu } from './render-app.tsx';
+import type { RenderedApp } from './render-app.tsx';
 
 vi.setConfig({ testTimeout: 120_000 });
 
 const SOON = { timeout: 60_000 };
 
-/** Lets the weaver answer all that was asked. */
-const woven = (): Promise<void> =>
+/** Flushes microtasks until the diagram worker has answered all requests. */
+const flushDiagram = (): Promise<void> =>
   act(async () => {
     for (let i = 0; i < 400; i++) await Promise.resolve();
   });
 const press = async (panel: HTMLElement, name: string | RegExp): Promise<void> => {
   fireEvent.click(within(panel).getByRole('button', { name }));
-  await woven();
+  await flushDiagram();
 };
 
 interface Opened {
-  readonly house: House;
-  readonly loom: Loom;
+  readonly house: RenderedApp;
+  readonly loom: DiagramHarness;
   readonly panel: HTMLElement;
 }
 
-/** Asha pays, and the run stands; the picture is opened from More. */
+/** Lets Asha pay, pauses, and opens the diagram from the More menu. */
 async function opened(): Promise<Opened> {
-  const house = await openHouse({ free: true });
+  const house = await renderApp({ free: true });
   house.settle();
   fireEvent.keyDown(document.body, { key: 'q' });
   house.until(({ slice }) => slice.operations.some(({ outcome }) => outcome !== null));
   fireEvent.keyDown(document.body, { key: ' ' });
   house.settle();
-  const loom = openLoom();
-  weaveOf(house.theatre.app, loom.open, () => 0);
+  const harness = openDiagramHarness();
+  diagramStoreOf(house.theatre.app, harness.open, () => 0);
   openMenu(house);
   fireEvent.click(screen.getByRole('button', { name: /^Event log/ }));
   const panel = await screen.findByRole('dialog', { name: 'Event log' }, SOON);
   fireEvent.click(within(panel).getByRole('button', { name: 'Space-time diagram' }));
   await within(panel).findByRole('slider', {}, SOON);
-  await woven();
-  return { house, loom, panel };
+  await flushDiagram();
+  return { house, loom: harness, panel };
 }
 
 const rows = (panel: HTMLElement): string[] =>
@@ -53,7 +53,7 @@ const rows = (panel: HTMLElement): string[] =>
     .map((row) => row.textContent ?? '');
 
 describe('the space-time diagram', () => {
-  it('tells what a message says, and goes back from it to the hand that pressed', async () => {
+  it('describes a selected message and traces its causal chain back to the user’s request', async () => {
     const { panel } = await opened();
     await press(panel, 'Table');
     await press(panel, /^Worli to BKC: A reply about Asha’s payment/);
@@ -67,7 +67,7 @@ describe('the space-time diagram', () => {
       'BKC to WorliReplication of Asha’s payment of ₹400',
       'Worli to BKCA reply about Asha’s payment of ₹400',
     ]);
-    // One link further back, and on to what it led to.
+    // Selects the previous message in the chain, which links forward to the message it caused.
     await press(panel, /^BKC to Worli \d/);
     expect(panel).toHaveTextContent(
       /AppendEntries: leader BKC \(term \d\) sends Worli log entry \d/,
@@ -75,48 +75,48 @@ describe('the space-time diagram', () => {
     expect(within(panel).getByRole('button', { name: /^Worli to BKC \d/ })).toBeVisible();
   });
 
-  it('goes from mark to mark by key, says each, and leads to its moment without a fork', async () => {
+  it('steps through events by keyboard and seeks to one without creating a branch', async () => {
     const { house, panel } = await opened();
     const steps = within(panel).getByRole('slider', { name: 'Space-time diagram' });
     fireEvent.change(steps, { target: { value: '3' } });
-    await woven();
+    await flushDiagram();
     const [, at] = /^(\d+\.\d{3})\ss: /.exec(steps.getAttribute('aria-valuetext') ?? '') ?? [];
     const { run, branches, playhead } = house.state();
     await press(panel, 'Go to this moment');
     house.settle();
-    await woven();
+    await flushDiagram();
     expect(house.state().playhead).toBeLessThan(playhead);
     expect((house.state().playhead / 1e6).toFixed(3)).toBe(at);
     expect(house.state().run).toEqual(run);
     expect(house.state().branches).toEqual(branches);
-    // What came later was on screen before, and stays in the picture.
+    // Later events that were already played stay in the diagram.
     expect(steps).toHaveAttribute('max', expect.stringMatching(/^\d{2,}$/));
     expect(panel.querySelector('.st-later')).not.toBeNull();
   });
 
-  it('keeps what happened last in sight, however long nothing happens', async () => {
+  it('keeps the last activity in view through a long idle period', async () => {
     const { house, panel } = await opened();
     act(() => house.theatre.app.actions.setSpeed(10));
     fireEvent.keyDown(document.body, { key: ' ' });
     for (const quiet of [40_000_000, 100_000_000]) {
       house.until(({ playhead }) => playhead > quiet);
-      await woven();
+      await flushDiagram();
       const picture = within(panel).getByRole('slider', { name: 'Space-time diagram' });
       expect(picture).toHaveAttribute('max', expect.stringMatching(/^\d{2,}$/));
       expect(panel.querySelector('.st-operation')).not.toBeNull();
       expect(panel).toHaveTextContent('Nothing was done since');
     }
-    // Whatever happens next is followed again.
+    // New activity is followed again.
     fireEvent.keyDown(document.body, { key: 'q' });
     house.until(({ slice }) => slice.operations.at(-1)?.outcome !== null);
     house.settle();
-    await woven();
+    await flushDiagram();
     expect(panel).not.toHaveTextContent('Nothing was done since');
   });
 
-  it('keeps a later payment in sight when somebody looks back into the silence before it', async () => {
+  it('keeps a later payment in view after seeking back into the idle period before it', async () => {
     const { house } = await opened();
-    const { store } = weaveOf(house.theatre.app);
+    const { store } = diagramStoreOf(house.theatre.app);
     act(() => house.theatre.app.actions.setSpeed(10));
     fireEvent.keyDown(document.body, { key: ' ' });
     house.until(({ playhead }) => playhead > 45_000_000);
@@ -126,20 +126,20 @@ describe('the space-time diagram', () => {
     );
     fireEvent.keyDown(document.body, { key: ' ' });
     house.settle();
-    await woven();
+    await flushDiagram();
     const { sight, operations } = store.getState().woven!;
     expect(operations).toHaveLength(2);
     act(() => house.theatre.app.actions.look(40_000_000));
     house.settle();
-    await woven();
+    await flushDiagram();
     expect(house.state().playhead).toBe(40_000_000);
     expect(store.getState().woven).toMatchObject({ sight, operations });
   });
 
-  it('says what lies under the mouse, and tells all of it once it is pressed', async () => {
+  it('shows a tooltip for a hovered operation and selects it on click', async () => {
     const { panel } = await opened();
     const place = panel.querySelector('.st-place')!;
-    // Somewhere on Asha's bar.
+    // Targets a point on the bar of Asha's operation.
     const bar = panel.querySelector('.st-operation > rect')!;
     const [x, y, high] = ['x', 'y', 'height'].map((name) => Number(bar.getAttribute(name)));
     const at = { clientX: x! + 2, clientY: y! + high! / 2, pointerType: 'mouse', pointerId: 1 };
@@ -150,11 +150,11 @@ describe('the space-time diagram', () => {
     expect(panel.querySelector('.st-hover')).toBeNull();
     fireEvent.pointerDown(place, at);
     fireEvent.pointerUp(place, at);
-    await woven();
+    await flushDiagram();
     expect(panel.querySelector('.panel-lead')).toHaveTextContent(said);
   });
 
-  it('is filtered by kind, by line and by operation, and says what it leaves out', async () => {
+  it('filters by message kind, host and operation, and reports how many messages are hidden', async () => {
     const { panel } = await opened();
     await press(panel, 'Table');
     expect(rows(panel).some((row) => row.includes('A vote request'))).toBe(true);
@@ -164,7 +164,7 @@ describe('the space-time diagram', () => {
     fireEvent.change(within(panel).getByRole('combobox', { name: 'Whose messages' }), {
       target: { value: '1' },
     });
-    await woven();
+    await flushDiagram();
     const messages = rows(panel).filter((row) => / to /.test(row) && /An? |The /.test(row));
     expect(messages.length).toBeGreaterThan(1);
     for (const row of messages) expect(row).toContain('Worli');
@@ -175,16 +175,16 @@ describe('the space-time diagram', () => {
     expect(rows(panel).length).toBeGreaterThan(2);
   });
 
-  it('opens from the evidence on the two payments that contradict each other, at its top, and leads back there', async () => {
+  it('opens from “See why” with the two conflicting payments highlighted, and Back returns there', async () => {
     const scrolled = vi.spyOn(Element.prototype, 'scrollIntoView');
     onTestFinished(() => scrolled.mockRestore());
-    const house = await openHouse({ free: true });
+    const house = await renderApp({ free: true });
     house.settle();
     act(() => house.theatre.app.actions.setMode('ap'));
     house.until(({ mode, rewinding }) => mode === 'ap' && !rewinding);
     fireEvent.keyDown(document.body, { key: '1' });
     house.until(({ slice }) => slice.groups.length === 2);
-    // Ravi asks a tenth of a second later: only the cut keeps Asha's payment from his copy.
+    // Ravi pays 100 ms later, so the partition, not replication lag, hides Asha's payment from him.
     fireEvent.keyDown(document.body, { key: 'q' });
     house.until(({ playhead, slice }) =>
       slice.operations.some(({ outcome, finishedAt }) =>
@@ -194,48 +194,48 @@ describe('the space-time diagram', () => {
     fireEvent.keyDown(document.body, { key: 'w' });
     house.until(({ slice }) => slice.violations.length > 0);
     house.settle();
-    weaveOf(house.theatre.app, openLoom().open, () => 0);
+    diagramStoreOf(house.theatre.app, openDiagramHarness().open, () => 0);
     act(() => house.theatre.app.actions.openPanel('why'));
     fireEvent.click(await screen.findByRole('button', { name: /^Space-time diagram/ }, SOON));
     const panel = await screen.findByRole('dialog', { name: 'Space-time diagram' }, SOON);
     await within(panel).findByRole('slider', {}, SOON);
-    await woven();
+    await flushDiagram();
     expect(scrolled).not.toHaveBeenCalled();
     expect(panel).toHaveTextContent(/Ravi’s payment of ₹300: Paid/);
     expect(panel.querySelectorAll('rect.st-clash')).toHaveLength(2);
     expect(panel).toHaveTextContent(
       /Asha’s payment of ₹400 and Ravi’s payment of ₹300 cannot both be right\. \S+ had not heard of the first\./,
     );
-    // What joins them goes round the picture, and the cut is where the one side's word ended.
+    // The connector is routed around the diagram, and the undelivered update is marked at the partition.
     const fork = panel.querySelector('path.st-clash')!.getAttribute('d')!;
     expect(fork).toMatch(/^(M[\d.]+ [\d.]+H[\d.]+V[\d.]+){2}$/);
     expect(panel.querySelector('.st-untold > path')).not.toBeNull();
     fireEvent.click(within(panel).getByRole('button', { name: 'Back' }));
     expect(await screen.findByRole('dialog', { name: 'See why' }, SOON)).toBeVisible();
-    // Where it was left.
+    // Focus returns to the button that opened the diagram.
     expect(screen.getByRole('button', { name: /^Space-time diagram/ })).toHaveFocus();
   });
 
-  it('is drawn again by another weaver when one has died, until too many have', async () => {
-    const { house, loom } = await opened();
-    const { store } = weaveOf(house.theatre.app);
+  it('restarts its worker after a crash and gives up after the fourth crash', async () => {
+    const { house, loom: harness } = await opened();
+    const { store } = diagramStoreOf(house.theatre.app);
     const { woven: before } = store.getState();
-    act(loom.kill);
+    act(harness.kill);
     await waitFor(() => expect(store.getState().woven).not.toBe(before), SOON);
     expect(store.getState()).toMatchObject({ failed: false, woven: { sight: before?.sight } });
-    expect([loom.opened(), loom.closed()]).toEqual([2, 1]);
-    for (let i = 0; i < 3; i++) act(loom.kill);
+    expect([harness.opened(), harness.closed()]).toEqual([2, 1]);
+    for (let i = 0; i < 3; i++) act(harness.kill);
     expect(store.getState().failed).toBe(true);
-    expect([loom.opened(), loom.closed()]).toEqual([4, 4]);
+    expect([harness.opened(), harness.closed()]).toEqual([4, 4]);
   });
 
-  it('plays nothing again once it is closed', async () => {
-    const { house, loom, panel } = await opened();
-    expect([loom.opened(), loom.closed()]).toEqual([1, 0]);
+  it('closes its worker and discards its data when the panel closes', async () => {
+    const { house, loom: harness, panel } = await opened();
+    expect([harness.opened(), harness.closed()]).toEqual([1, 0]);
     fireEvent.keyDown(panel, { key: 'Escape' });
-    // Whatever is still said of the weaver, no other takes its place.
+    // Late messages from the closed worker must not start a new one.
     await act(() => Promise.resolve());
-    expect([loom.opened(), loom.closed()]).toEqual([1, 1]);
-    expect(weaveOf(house.theatre.app).store.getState().woven).toBeNull();
+    expect([harness.opened(), harness.closed()]).toEqual([1, 1]);
+    expect(diagramStoreOf(house.theatre.app).store.getState().woven).toBeNull();
   });
 });

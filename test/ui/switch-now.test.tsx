@@ -1,24 +1,24 @@
-/** Another rule in mid-run, by roles on the real application: chosen, heard, taken back. */
+/** Switching the mode mid-run in the real app. */
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { expect, it, vi } from 'vitest';
 import type { Intervention } from '../../src/engine/index.ts';
 import { totals } from '../../src/ui/panels/export/metrics.ts';
 import { below } from '../../src/ui/panels/export/picture.ts';
-import { en as lanes } from '../../src/words/lanes/en.ts';
-import { en as meters } from '../../src/words/meters/en.ts';
-import { openHouse, openMenu } from './house.tsx';
-import type { House } from './house.tsx';
+import { en as lanes } from '../../src/i18n/compare/en.ts';
+import { en as meters } from '../../src/i18n/meters/en.ts';
+import { renderApp, openMenu } from './render-app.tsx';
+import type { RenderedApp } from './render-app.tsx';
 
 vi.setConfig({ testTimeout: 120_000 });
 
-/** A chunk is on its way; how long that takes on a busy machine says nothing. */
+/** Generous timeout, because lazy chunks load slowly on a busy machine. */
 const SOON = { timeout: 60_000 };
 const NOW = 'Switch mid-run';
 
-const switches = (house: House): Intervention[] =>
+const switches = (house: RenderedApp): Intervention[] =>
   house.state().run.interventions.filter(({ kind }) => kind === 'switch');
 
-async function switchTo(house: House, rule: string): Promise<void> {
+async function switchTo(house: RenderedApp, rule: string): Promise<void> {
   openMenu(house);
   fireEvent.click(await screen.findByRole('button', { name: /^Switch mode mid-run/ }, SOON));
   await screen.findByRole('dialog', { name: NOW }, SOON);
@@ -27,27 +27,27 @@ async function switchTo(house: House, rule: string): Promise<void> {
   house.settle();
 }
 
-/** The rule that is lit. */
-const lit = (): string | undefined =>
+/** The label of the selected mode. */
+const selectedMode = (): string | undefined =>
   within(screen.getByRole('group', { name: /^Mode/ }))
     .getAllByRole<HTMLInputElement>('radio')
     .find(({ checked }) => checked)
     ?.closest('label')
     ?.textContent?.trim();
 
-it('goes on under the other rule from that moment, says so, and can be taken back', async () => {
-  const house = await openHouse({ free: true });
+it('a mid-run switch changes the mode from that time on, is announced, and can be undone', async () => {
+  const house = await renderApp({ free: true });
   house.until(({ slice }) => slice.time > 500_000);
-  expect(lit()).toMatch(/^CP/);
-  // Beside the toggle it is offered in a partition only.
+  expect(selectedMode()).toMatch(/^CP/);
+  // The shortcut button next to the mode selector appears only during a partition.
   expect(screen.queryByRole('button', { name: NOW })).toBeNull();
   await switchTo(house, 'AP');
   expect(switches(house)).toMatchObject([{ service: 'main', mode: 'ap' }]);
   expect(house.state().mode).toBe('cp');
-  expect(lit()).toMatch(/^AP/);
-  const told = await screen.findByText('The mode from now on: AP.', {}, SOON);
-  expect(told.closest('[role="status"], [aria-live]')).not.toBeNull();
-  // The one beside the sentence goes with it.
+  expect(selectedMode()).toMatch(/^AP/);
+  const notice = await screen.findByText('The mode from now on: AP.', {}, SOON);
+  expect(notice.closest('[role="status"], [aria-live]')).not.toBeNull();
+  // Uses the toolbar's Undo, because the toast's button disappears with the toast.
   fireEvent.click(
     screen.getAllByRole('button', { name: 'Undo' }).find((one) => !one.closest('.toast'))!,
   );
@@ -57,11 +57,11 @@ it('goes on under the other rule from that moment, says so, and can be taken bac
   house.until(({ slice }) => slice.switched === null);
   house.settle();
   expect(switches(house)).toEqual([]);
-  expect(lit()).toMatch(/^CP/);
+  expect(selectedMode()).toMatch(/^CP/);
 });
 
-it('is named by all that names the rule: About this run, the totals and the picture', async () => {
-  const house = await openHouse({ free: true });
+it('after a mid-run switch, “About this run” and the exports name the new mode', async () => {
+  const house = await renderApp({ free: true });
   house.until(({ slice }) => slice.time > 500_000);
   const { openPanel } = house.theatre.app.actions;
   act(() => openPanel('about'));
@@ -76,20 +76,22 @@ it('is named by all that names the rule: About this run, the totals and the pict
   expect(below(words, house.state()).at(-1)?.text).toMatch(/^AP/);
 });
 
-it('stays in its own run where the other rules stand beside it', async () => {
-  const house = await openHouse({ free: true });
+it('a mid-run switch does not carry over to the compared runs', async () => {
+  const house = await renderApp({ free: true });
   house.until(({ slice }) => slice.time > 500_000);
   await switchTo(house, 'AP');
   fireEvent.click(screen.getByRole('button', { name: house.words.bar.beside }));
   await screen.findByRole('region', { name: lanes.title }, SOON);
   house.settle();
-  const rules = screen.getAllByRole<HTMLSelectElement>('combobox', { name: /^Mode of system/ });
-  // On a phone the one on screen has its rule above, too.
-  expect(rules.map(({ value }) => value)).toEqual(['ap', 'ap', 'cp', 'tunable']);
+  const modeSelects = screen.getAllByRole<HTMLSelectElement>('combobox', {
+    name: /^Mode of system/,
+  });
+  // The main system has a second mode selector for narrow screens.
+  expect(modeSelects.map(({ value }) => value)).toEqual(['ap', 'ap', 'cp', 'tunable']);
 });
 
-it('is forgotten by whoever chooses a rule for the whole run', async () => {
-  const house = await openHouse({ free: true });
+it('choosing a mode for the whole run removes mid-run switches', async () => {
+  const house = await renderApp({ free: true });
   house.until(({ slice }) => slice.time > 500_000);
   await switchTo(house, 'AP');
   fireEvent.click(screen.getByRole('radio', { name: /^CP/ }));

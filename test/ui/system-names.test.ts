@@ -1,15 +1,15 @@
 /** A system's text names its places, its people and its value. */
 import { expect, it } from 'vitest';
 import { trains } from '../../src/engine/systems/trains/scenario.ts';
-import { wordsAbout } from '../../src/words/kept/page/index.ts';
-import { loadWords } from '../../src/words/load.ts';
+import { wordsAbout } from '../../src/i18n/datatypes/page/index.ts';
+import { loadWords } from '../../src/i18n/load.ts';
 import {
   fibreName,
   personInitial,
   personName,
   placeName,
   shortPlaceName,
-} from '../../src/words/names.ts';
+} from '../../src/i18n/names.ts';
 import { withNames } from '../../src/ui/base/system-names.ts';
 
 it('renames places, their cables and numbered people, and leaves the others', async () => {

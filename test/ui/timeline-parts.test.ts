@@ -1,33 +1,33 @@
-/** The timeline's own reckoning: where moments stand on a folded line, and which payments are one. */
+/** Timeline logic: the non-linear ("folded") time scale, and matching payments across branches. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { builtIn } from '../../src/engine/index.ts';
 import type { OperationRecord } from '../../src/engine/index.ts';
-import { futuresOf } from '../../src/store/run/futures.ts';
-import type { Difference } from '../../src/store/state/state.ts';
-import { paired, sorted } from '../../src/ui/panels/time/differing.ts';
-import { futureNames } from '../../src/ui/told/time-phrases.ts';
-import type { TimeTongue } from '../../src/ui/told/time-phrases.ts';
-import { COLUMNS, evenScale, foldedScale } from '../../src/ui/panels/time/scale.ts';
-import { en } from '../../src/words/en.ts';
-import { en as says } from '../../src/words/time/en.ts';
-import { countsOf } from '../../src/worker/run/steps.ts';
+import { branchTree } from '../../src/store/run/branch-tree.ts';
+import type { OperationDifference } from '../../src/store/state/state.ts';
+import { paired, sorted } from '../../src/ui/panels/timeline/differing.ts';
+import { branchDisplayNames } from '../../src/ui/text/time-phrases.ts';
+import type { TimelineTextContext } from '../../src/ui/text/time-phrases.ts';
+import { COLUMNS, evenScale, foldedScale } from '../../src/ui/panels/timeline/scale.ts';
+import { en } from '../../src/i18n/en.ts';
+import { en as says } from '../../src/i18n/timeline/en.ts';
+import { stepCounts } from '../../src/worker/run/steps.ts';
 import { ISLAND, ms, pay, runOf } from '../engine/runs.ts';
 
 const SPAN = 300_000_000;
 
-test('acts within half a second stand apart on a line of five minutes', () => {
+test('the folded scale separates interventions within 0.5 s on a five-minute timeline', () => {
   const acts = [18_000_000, 18_200_000, 18_450_000, 56_000_000];
   const places = acts.map(foldedScale(SPAN, acts).x);
   for (const [i, place] of places.slice(1).entries()) {
     expect(place - places[i]!).toBeGreaterThan(3);
   }
-  // On an even one they do not: that is why it is folded.
+  // A linear scale would not separate them.
   const { x } = evenScale(SPAN);
   expect(x(acts[2]!) - x(acts[0]!)).toBeLessThan(0.2);
 });
 
-test('a folded line keeps the order of time, leads back to each moment, and loses none', () => {
+test('the folded scale is monotonic and invertible, and its columns count every event', () => {
   const moments = fc.array(fc.integer({ min: 1, max: SPAN }), { maxLength: 30 });
   fc.assert(
     fc.property(moments, moments, (acts, happened) => {
@@ -35,21 +35,25 @@ test('a folded line keeps the order of time, leads back to each moment, and lose
       const ascending = happened.toSorted((a, b) => a - b);
       const places = ascending.map(scale.x);
       expect(places).toEqual(places.toSorted((a, b) => a - b));
-      // Micros that a hundred-millionth of the line is worth where it is folded most.
+      // Allows 10 µs of rounding error where the scale is most compressed.
       for (const at of acts) expect(Math.abs(scale.time(scale.x(at)) - at)).toBeLessThan(10);
       expect(scale.edges).toHaveLength(COLUMNS + 1);
       const none = { event: [], decision: [], fault: [], contradiction: [], told: [] };
       const inside = happened.filter((at) => at < scale.edges.at(-1)!);
-      const { event } = countsOf({ ...none, event: inside }, scale.edges, Infinity);
+      const { event } = stepCounts({ ...none, event: inside }, scale.edges, Infinity);
       expect(event.reduce((sum, n) => sum + n, 0)).toBe(inside.length);
     }),
     { numRuns: 300 },
   );
 });
 
-test('futures that one name fits also say when they branched off', () => {
+test('branches with the same generated name are told apart by their branch time', () => {
   const scenario = builtIn('mumbai')!;
-  const tongue = { says, feed: { words: en }, hand: { words: en, scenario } } as TimeTongue;
+  const context = {
+    says,
+    feed: { words: en },
+    hand: { words: en, scenario },
+  } as TimelineTextContext;
   const cut = { kind: 'cut', at: ms(1000), fibres: ISLAND } as const;
   const run = runOf({ interventions: [cut, { kind: 'heal', at: ms(5000), fibres: ISLAND }] });
   const branches = [3000, 4000].map((at, id) => ({
@@ -59,7 +63,7 @@ test('futures that one name fits also say when they branched off', () => {
     leftAt: ms(6000),
     shownUntil: ms(6000),
   }));
-  const names = futureNames(tongue, run, futuresOf(run, ms(6000), branches));
+  const names = branchDisplayNames(context, run, branchTree(run, ms(6000), branches));
   expect(names).toEqual([
     says.onScreen,
     'Without the repair of South Mumbai · 4.00\u00a0s',
@@ -84,13 +88,16 @@ const paid = (client: number, invokedAt: number, amount: number): OperationRecor
   finishedAt: invokedAt + 1,
 });
 
-test('a payment asked for at another moment there is the same payment', () => {
-  const here = (at: number, amount = 300, client = 1): Difference => ({
+test('pairs equal payments made at different times in two branches', () => {
+  const here = (at: number, amount = 300, client = 1): OperationDifference => ({
     here: paid(client, at, amount),
     there: null,
     fates: ['declined', 'absent'],
   });
-  const there = (at: number, fate: Difference['fates'][1] = 'ok'): Difference => ({
+  const there = (
+    at: number,
+    fate: OperationDifference['fates'][1] = 'ok',
+  ): OperationDifference => ({
     here: null,
     there: paid(1, at, 300),
     fates: ['absent', fate],
@@ -98,17 +105,17 @@ test('a payment asked for at another moment there is the same payment', () => {
   const [one] = paired([there(4), here(5)]);
   expect(one).toMatchObject({ fates: ['declined', 'ok'] });
   expect(sorted([there(4), here(5)]).succeeds).toEqual([one]);
-  // The nearest of two; the other was asked for only there.
+  // Pairs with the nearest candidate; the other payment stays unmatched.
   expect(paired([there(1), there(4), here(5)])).toEqual([there(1), one]);
-  // Another amount, or somebody else's: two payments.
+  // A different amount or client is not paired.
   expect(paired([there(4), here(5, 400)])).toHaveLength(2);
   expect(paired([there(4), here(5, 300, 0)])).toHaveLength(2);
-  // It came to the same: nothing differs.
+  // Paired payments with the same outcome are not a difference.
   expect(paired([there(4, 'declined'), here(5)])).toEqual([]);
 });
 
-test('what was refused is told apart from what was confirmed and lost', () => {
-  const fared = (...fates: Difference['fates']): Difference => ({
+test('the branch comparison distinguishes refused payments from acknowledged but lost ones', () => {
+  const fared = (...fates: OperationDifference['fates']): OperationDifference => ({
     here: paid(1, 1, 300),
     there: paid(1, 1, 300),
     fates,
@@ -118,7 +125,7 @@ test('what was refused is told apart from what was confirmed and lost', () => {
     succeeds: fared('failed', 'ok'),
     fails: fared('ok', 'failed'),
     vanishes: fared('ok', 'lost'),
-    // It may have happened.
+    // An unknown outcome may have taken effect, so it does not count as a failure.
     other: fared('ok', 'unknown'),
   };
   const sorts = sorted(Object.values(list));

@@ -1,22 +1,22 @@
-/** The timeline by role, label and keyboard: scrub, step, fork, name, open again, compare. */
+/** The timeline: scrubbing, stepping, and creating, naming, reopening and comparing branches. */
 import { screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, test, vi } from 'vitest';
-import { fetchLate } from '../../src/ui/base/late.ts';
-import { loadCatalogues } from '../../src/ui/told/time-kit.ts';
-import { exactMoment } from '../../src/words/format.ts';
-import { loadTime } from '../../src/words/load-time.ts';
+import { preload } from '../../src/ui/base/lazy.ts';
+import { loadCatalogues } from '../../src/ui/text/time-kit.ts';
+import { exactMoment } from '../../src/i18n/format.ts';
+import { loadTime } from '../../src/i18n/load-time.ts';
 import { ISLAND } from '../engine/runs.ts';
-import { openHouse } from './house.tsx';
-import type { House } from './house.tsx';
+import { renderApp } from './render-app.tsx';
+import type { RenderedApp } from './render-app.tsx';
 
 vi.setConfig({ testTimeout: 120_000 });
-// The panel's code is here before a test waits for it.
-await import('../../src/ui/panels/time/time-panel.tsx');
+// Preloads the panel so that tests do not wait for its chunk.
+await import('../../src/ui/panels/timeline/time-panel.tsx');
 
-async function parted(language: 'en' | 'hi-Latn' | 'hi' = 'en'): Promise<House> {
-  const house = await openHouse({ free: true, language });
-  await fetchLate(loadCatalogues, language);
+async function partitionedRun(language: 'en' | 'hi-Latn' | 'hi' = 'en'): Promise<RenderedApp> {
+  const house = await renderApp({ free: true, language });
+  await preload(loadCatalogues, language);
   const { actions } = house.theatre.app;
   house.until((state) => state.playhead > 1_500_000);
   actions.cut(ISLAND);
@@ -28,8 +28,8 @@ async function parted(language: 'en' | 'hi-Latn' | 'hi' = 'en'): Promise<House> 
   return house;
 }
 
-test('the moment is moved by keys, on the bar as in the panel, and nothing changes', async () => {
-  const house = await parted();
+test('arrow, Home and End keys move the playhead without changing the run', async () => {
+  const house = await partitionedRun();
   const says = await loadTime('en');
   const user = userEvent.setup();
   const { run, playhead } = house.state();
@@ -49,9 +49,9 @@ test('the moment is moved by keys, on the bar as in the panel, and nothing chang
 });
 
 test.each(['en', 'hi-Latn', 'hi'] as const)(
-  'steps say what happened; futures are named, opened and compared: %s',
+  'the timeline panel steps to an event, then compares, renames and reopens a branch: %s',
   async (language) => {
-    const house = await parted(language);
+    const house = await partitionedRun(language);
     const says = await loadTime(language);
     const user = userEvent.setup();
     await user.keyboard('t');
@@ -65,7 +65,7 @@ test.each(['en', 'hi-Latn', 'hi'] as const)(
     expect(within(panel).getByRole('status').textContent).toContain(
       exactMoment(house.state().playhead),
     );
-    // In the past a hand begins another future.
+    // Intervening in the past starts a new branch.
     house.theatre.app.actions.repairAll();
     house.settle();
     house.theatre.app.actions.play(true);
@@ -94,8 +94,8 @@ test.each(['en', 'hi-Latn', 'hi'] as const)(
   },
 );
 
-test('that a hand in the past has begun another future is said', async () => {
-  const house = await parted();
+test('an intervention in the past shows a notice about the new branch', async () => {
+  const house = await partitionedRun();
   const says = await loadTime('en');
   const { actions } = house.theatre.app;
   await screen.findByRole('slider', { name: says.slider });
@@ -111,8 +111,8 @@ test('that a hand in the past has begun another future is said', async () => {
   });
   expect(house.state().notice?.parameters['story']).toBe(said);
   actions.dismissNotice();
-  // At the frontier time goes on, and nothing forks.
+  // An intervention at the latest played time does not branch.
   actions.cut(['harbour']);
   house.settle();
-  expect(screen.queryByText(/Another future begins/)).toBeNull();
+  expect(screen.queryByText(/A new branch begins/)).toBeNull();
 });

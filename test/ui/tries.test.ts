@@ -12,7 +12,7 @@ import type { SystemRecord, Try } from '../../src/engine/internal.ts';
 import { createScreen } from '../../src/ui/base/screen.ts';
 import { filled } from '../../src/ui/base/system.ts';
 import { hurry, show } from '../../src/ui/panels/systems/show.ts';
-import { openTheatre } from '../worker/theatre.ts';
+import { openAppHarness } from '../worker/app-harness.ts';
 
 /** What a try must end with, by system and id. One that is not here only needs an ending. */
 const ENDINGS: Readonly<Record<string, RegExp>> = {
@@ -54,7 +54,7 @@ const ENDINGS: Readonly<Record<string, RegExp>> = {
 };
 
 function play({ scenario }: SystemRecord, one: Try, isHurried = false) {
-  const theatre = openTheatre({ frameMs: 200 });
+  const theatre = openAppHarness({ frameMs: 200 });
   const { app } = theatre;
   onTestFinished(app.stop);
   app.actions.skipOpening();

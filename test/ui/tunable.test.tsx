@@ -1,16 +1,16 @@
-/** The panel of the tunable rule by its roles and labels: numbers, names, sentences, reset, other rules. */
+/** The quorum settings panel of the Tunable mode. */
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it, vi } from 'vitest';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { HALF_DONE_WRITE } from '../../src/ui/panels/tunable/pinned.ts';
 import { decodeLink } from '../../src/share/link.ts';
-import { openHouse, openMenu } from './house.tsx';
-import type { House } from './house.tsx';
+import { renderApp, openMenu } from './render-app.tsx';
+import type { RenderedApp } from './render-app.tsx';
 
 vi.setConfig({ testTimeout: 120_000 });
 
-/** The panel's file is fetched when it is first opened. */
-const PATIENTLY = { timeout: 30_000 };
+/** Generous timeout, because the panel is lazy-loaded. */
+const SOON = { timeout: 30_000 };
 
 const SHARES = /A write waits for 3 replicas, a read asks 3: the quorums overlap in at least one\./;
 const numberOf = (name: string): HTMLInputElement =>
@@ -24,20 +24,20 @@ const chosen = (group: string): string[] =>
     .filter(({ checked }) => checked)
     .map((radio) => radio.closest('label')?.textContent ?? '');
 
-async function openTunable(house: House): Promise<HTMLElement> {
+async function openTunable(house: RenderedApp): Promise<HTMLElement> {
   house.settle();
   fireEvent.click(screen.getByRole('radio', { name: /^Tunable/ }));
   house.until(({ mode, rewinding }) => mode === 'tunable' && !rewinding);
-  fireEvent.click(await screen.findByRole('button', { name: /Settings$/ }, PATIENTLY));
-  return screen.findByRole('dialog', { name: 'Quorum settings' }, PATIENTLY);
+  fireEvent.click(await screen.findByRole('button', { name: /Settings$/ }, SOON));
+  return screen.findByRole('dialog', { name: 'Quorum settings' }, SOON);
 }
 
-const settingsOf = (house: House) =>
+const settingsOf = (house: RenderedApp) =>
   Object.fromEntries(house.state().run.settings.map(({ path, value }) => [path, value]));
 
-describe('the panel', () => {
-  it('is offered by the rule it belongs to, and by no other', async () => {
-    const house = await openHouse({ free: true });
+describe('the quorum settings panel', () => {
+  it('opens from a button shown only under Tunable and explains the quorum overlap', async () => {
+    const house = await renderApp({ free: true });
     house.settle();
     expect(screen.queryByRole('button', { name: /Settings$/ })).toBeNull();
     const dialog = await openTunable(house);
@@ -55,12 +55,12 @@ describe('the panel', () => {
     );
   });
 
-  it('opens from the menu, and a change there chooses the rule', async () => {
-    const house = await openHouse({ free: true });
+  it('opens from the menu under CP, and changing a setting switches to Tunable', async () => {
+    const house = await renderApp({ free: true });
     house.settle();
     openMenu(house);
     click(/^Quorum settings/);
-    const dialog = await screen.findByRole('dialog', { name: 'Quorum settings' }, PATIENTLY);
+    const dialog = await screen.findByRole('dialog', { name: 'Quorum settings' }, SOON);
     expect(dialog).toHaveTextContent('The mode now is CP.');
     click('Write quorum (W): How many replicas: One more');
     house.settle();
@@ -69,8 +69,8 @@ describe('the panel', () => {
     expect(numberOf('Write quorum (W)')).toHaveValue(4);
   });
 
-  it('follows numbers and names, in settings, boxes and sentences', async () => {
-    const house = await openHouse({ free: true });
+  it('updates settings, controls and text when a quorum is set by number or by level name', async () => {
+    const house = await renderApp({ free: true });
     const dialog = await openTunable(house);
     expect(chosen('Write quorum (W)')).toEqual(['QUORUM']);
     fireEvent.change(numberOf('Write quorum (W)'), { target: { value: '1' } });
@@ -89,16 +89,16 @@ describe('the panel', () => {
     );
     expect(dialog).toHaveTextContent('the replicas can diverge');
     expect(dialog).toHaveTextContent('Set by you. The mode’s default: QUORUM.');
-    // A number that is not one of the copies changes nothing.
+    // A number greater than N is ignored.
     fireEvent.change(numberOf('Write quorum (W)'), { target: { value: '9' } });
     expect(settingsOf(house)['services.main.write']).toBe(1);
-    // The replay shows nothing of the moments on its way.
+    // The scenario updates only when the replay finishes.
     house.until(({ scenario }) => scenario.services['main']?.read === 'ONE');
     expect(house.state().scenario.services['main']).toMatchObject({ write: 1, read: 'ONE' });
   });
 
-  it('sets N: fewer copies have places of their own, and nobody asks more than there are', async () => {
-    const house = await openHouse({ free: true });
+  it('lowering N clamps the quorums to N and shows the key’s own replicas', async () => {
+    const house = await renderApp({ free: true });
     const dialog = await openTunable(house);
     const copies = (): HTMLElement[] =>
       within(within(dialog).getByRole('list', { name: 'The replicas' })).getAllByRole('listitem');
@@ -116,7 +116,7 @@ describe('the panel', () => {
     expect(dialog).toHaveTextContent('Each key has its own N replicas. Shown: those of “wallet”.');
     expect(dialog).toHaveTextContent(/\(\d of 3\)/);
     house.until(({ scenario }) => scenario.services['main']?.dynamo?.n === 3);
-    // Another rule keeps as many copies, and has numbers of its own.
+    // Another mode keeps N but uses its own R and W.
     house.until(({ rewinding }) => !rewinding);
     house.settle();
     act(() => house.theatre.app.actions.setMode('ap'));
@@ -126,21 +126,21 @@ describe('the panel', () => {
     expect(copies()).toHaveLength(5);
   });
 
-  it('says which numbers are the originals’ when the run is as shipped', async () => {
-    const house = await openHouse({ free: true });
+  it('marks settings that come from the upstream defaults when “As shipped” is on', async () => {
+    const house = await renderApp({ free: true });
     const dialog = await openTunable(house);
     expect(dialog).not.toHaveTextContent('The real system’s default.');
     act(() => house.theatre.app.actions.tune([{ path: 'asShipped', value: true }]));
     expect(dialog).toHaveTextContent('The real system’s default. Ours: Every 2.0 s.');
     expect(chosen('Write quorum (W)')).toEqual(['QUORUM']);
-    // What a hand sets stands over both.
+    // A user's setting overrides both sets of defaults.
     fireEvent.click(within(dialog).getByRole('radio', { name: /^Every 2/ }));
     expect(dialog).not.toHaveTextContent('Ours: Every 2.0 s.');
     expect(settingsOf(house)).toMatchObject({ 'services.main.dynamo.antiEntropyInterval': 2e6 });
   });
 
-  it('counts the copies of a system with regions by region', async () => {
-    const house = await openHouse({ free: true });
+  it('sets the replica count per region in a multi-region scenario', async () => {
+    const house = await renderApp({ free: true });
     act(() => house.theatre.app.actions.openStage('india'));
     house.until(({ scenario }) => scenario.name === 'india');
     await openTunable(house);
@@ -153,8 +153,8 @@ describe('the panel', () => {
     ).toHaveLength(6);
   });
 
-  it('counts every hurried step', async () => {
-    const house = await openHouse({ free: true });
+  it('applies every click of a rapid sequence on a stepper', async () => {
+    const house = await renderApp({ free: true });
     await openTunable(house);
     const more = screen.getByRole('button', {
       name: 'Read quorum (R): How many replicas: One more',
@@ -167,8 +167,8 @@ describe('the panel', () => {
     expect(more).toBeDisabled();
   });
 
-  it('sets stand-ins, repair, notes and patience, and gives all of it back', async () => {
-    const house = await openHouse({ free: true });
+  it('sets sloppy quorum, repair, hinted handoff, timestamps and timeouts, and resets them all', async () => {
+    const house = await renderApp({ free: true });
     await openTunable(house);
     expect(screen.getByRole('button', { name: 'Reset to the mode’s defaults' })).toBeDisabled();
     fireEvent.click(screen.getByText('Sloppy quorum, repair and timeouts'));
@@ -203,9 +203,9 @@ describe('the panel', () => {
   });
 });
 
-describe('the run', () => {
-  it('replays the same hands under the new numbers, and its link carries them', async () => {
-    const house = await openHouse({ free: true });
+describe('a run with custom quorums', () => {
+  it('replays the same interventions under the new quorums and stores them in the link', async () => {
+    const house = await renderApp({ free: true });
     await openTunable(house);
     house.theatre.app.actions.cut(mumbai.cuts[0]!.fibres);
     house.until(({ slice }) => slice.time > (slice.cutSince ?? Infinity) + 1_500_000);
@@ -221,8 +221,8 @@ describe('the run', () => {
     expect(link.ok && link.value.run.settings).toEqual(house.state().run.settings);
   });
 
-  it('lays its numbers aside under another rule, and has them back', async () => {
-    const house = await openHouse({ free: true });
+  it('drops its quorum settings under another mode and restores them under Tunable', async () => {
+    const house = await renderApp({ free: true });
     await openTunable(house);
     fireEvent.change(numberOf('Write quorum (W)'), { target: { value: '4' } });
     house.until(({ rewinding }) => !rewinding);
@@ -236,8 +236,8 @@ describe('the run', () => {
     expect(settingsOf(house)).toEqual({ 'services.main.write': 4 });
   });
 
-  it('says when a service’s own level overrides a rule that always answers', async () => {
-    const house = await openHouse({ free: true });
+  it('warns when a service’s own consistency level overrides AP', async () => {
+    const house = await renderApp({ free: true });
     house.settle();
     const main = { ...mumbai.services['main']!, mode: 'ap', write: 'ALL' };
     act(() => {
@@ -257,19 +257,19 @@ describe('the run', () => {
     ]);
     openMenu(house);
     click(/^Quorum settings/);
-    const dialog = await screen.findByRole('dialog', { name: 'Quorum settings' }, PATIENTLY);
+    const dialog = await screen.findByRole('dialog', { name: 'Quorum settings' }, SOON);
     expect(dialog).toHaveTextContent('Set by this service. The mode’s default: QUORUM.');
   });
 
-  it('links to a run that breaks it', async () => {
-    const house = await openHouse({ free: true });
+  it('links to an example where overlapping quorums violate linearizability', async () => {
+    const house = await renderApp({ free: true });
     const dialog = await openTunable(house);
     expect(dialog).toHaveTextContent('Overlap alone does not give linearizability:');
     const link = within(dialog).getByRole('link', { name: 'see a run that violates it.' });
     expect(link).toHaveAttribute('href', `#${HALF_DONE_WRITE}`);
     fireEvent.click(link);
     house.until(({ playing, scenario }) => scenario.name === 'half-done-write' && playing);
-    // It plays from before the payment, and says what to look at.
+    // The example starts before the payment, with an explanatory caption.
     expect(house.state().panel).toBeNull();
     expect(house.state().slice.operations).toEqual([]);
     expect(screen.getByText(/^No partition, and read repair is asynchronous/)).toBeVisible();

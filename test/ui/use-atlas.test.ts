@@ -7,7 +7,7 @@ import { runOf } from '../engine/runs.ts';
 
 const india = (mode: Mode) => createSimulation(runOf({ scenario: 'india', mode })).scenario;
 
-test('the atlas stays under another rule, and follows the places and cables', async () => {
+test('the map geometry is reused across mode changes and rebuilt when the links change', async () => {
   const { result, rerender } = renderHook(useAtlas, { initialProps: india('cp') });
   await waitFor(() => expect(result.current.id).toBe('india'), { timeout: 60_000 });
   const atlas = result.current;

@@ -1,16 +1,27 @@
-/** What the page says of a contradiction and of its cause: whole sentences, read off real runs. */
+/** The exact text that explains violations and their causes, generated from real runs. */
 import { describe, expect, test } from 'vitest';
 import { INITIAL } from '../../src/engine/index.ts';
-import type { Death, Run, Value } from '../../src/engine/index.ts';
+import type { LossReason, Run, Value } from '../../src/engine/index.ts';
 import { runProof } from '../../src/ui/proof/run-proof.ts';
-import { caseOf, violationText } from '../../src/ui/told/evidence.ts';
-import { Stage } from '../property/measure-stage.ts';
+import { evidenceContext, violationText } from '../../src/ui/text/evidence.ts';
+import { MeasureHarness } from '../property/measure-harness.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
-import { EN, HI, HI_LATN, check, ISLAND, ms, pay, runOf, saidOf, simulated } from './runs.ts';
-import type { Tongue } from './runs.ts';
+import {
+  EN,
+  HI,
+  HI_LATN,
+  check,
+  ISLAND,
+  ms,
+  pay,
+  runOf,
+  violationProofs,
+  simulated,
+} from './runs.ts';
+import type { ProofCatalogues } from './runs.ts';
 
-/** The opening under "always an answer": the island is cut off, and both pay from Rs 500. */
-const hands: Run = runOf({
+/** The opening under AP: South Mumbai is partitioned, and both clients pay from ₹500. */
+const openingRun: Run = runOf({
   mode: 'ap',
   interventions: [
     pay(ms(1001), 'asha', 100),
@@ -20,11 +31,11 @@ const hands: Run = runOf({
     pay(ms(2700), 'ravi', 300),
   ],
 });
-const opening = simulated(hands, ms(3000));
+const opening = simulated(openingRun, ms(3000));
 
-describe('the opening', () => {
-  test('says what happened and why, and claims no message that was never sent', () => {
-    const [said, ...more] = saidOf(opening);
+describe('the explanation of the opening’s violation', () => {
+  test('states the double spend and its cause without citing a message that was never sent', () => {
+    const [said, ...more] = violationProofs(opening);
     expect(more).toEqual([]);
     expect(said).toMatchObject({
       headline: '₹700 was paid from ₹500.',
@@ -39,13 +50,13 @@ describe('the opening', () => {
     });
     const { operations, scenario } = { operations: opening.history, scenario: opening.scenario };
     const [violation] = opening.measures().violations;
-    expect(violationText(caseOf(EN.words, scenario, operations), violation!).detail).toBe(
+    expect(violationText(evidenceContext(EN.words, scenario, operations), violation!).detail).toBe(
       'Both payments started from the same ₹500, and both were told yes. No single order of payments explains that.',
     );
   });
 
-  test('says the same in Hinglish and Hindi', () => {
-    expect(saidOf(opening, HI_LATN)[0]).toMatchObject({
+  test('is translated into Hinglish and Hindi', () => {
+    expect(violationProofs(opening, HI_LATN)[0]).toMatchObject({
       must: {
         after:
           'Ravi ke payment ko Asha ke ₹400 ke payment ke baad aana hoga, kyunki Ravi ka payment shuru hone se pehle Asha ka ₹400 ka payment poora ho chuka tha;',
@@ -55,7 +66,7 @@ describe('the opening', () => {
       cause:
         'Mahim causeway, Dadar-Sion rail aur harbour cables kati thi, yaani network partition tha: Nariman Point se Andheri ko Asha ke ₹400 ke payment ki khabar nahi mili, isliye Andheri ke replica ne Ravi ko uske bina jawab diya.',
     });
-    expect(saidOf(opening, HI)[0]).toMatchObject({
+    expect(violationProofs(opening, HI)[0]).toMatchObject({
       must: {
         after:
           'रवि के पेमेंट को आशा के ₹400 के पेमेंट के बाद आना होगा, क्योंकि रवि का पेमेंट शुरू होने से पहले आशा का ₹400 का पेमेंट पूरा हो चुका था;',
@@ -68,28 +79,28 @@ describe('the opening', () => {
   });
 });
 
-test('copies are counted within their service, in whatever order its hosts are listed', () => {
+test('a violation’s cause names the same replicas regardless of the service’s host order', () => {
   const { main } = mumbai.services;
   const services = { main: { ...main!, hosts: main!.hosts.toReversed() } };
-  const turned = simulated({ ...hands, scenario: { ...mumbai, services } }, ms(3000));
-  expect(saidOf(turned)[0]!.cause).toBe(saidOf(opening)[0]!.cause);
+  const turned = simulated({ ...openingRun, scenario: { ...mumbai, services } }, ms(3000));
+  expect(violationProofs(turned)[0]!.cause).toBe(violationProofs(opening)[0]!.cause);
 });
 
 const cut = { kind: 'cut', at: ms(1600), fibres: ISLAND } as const;
 const settings = (path: string, value: string | number): Run['settings'] => [{ path, value }];
 
-/** The only contradiction of a run: its headline and its cause. */
+/** The headline and cause of the run's single violation. */
 function only(run: Partial<Run>, until: number): [string, string] {
-  const said = saidOf(simulated(runOf({ mode: 'ap', ...run }), ms(until)));
+  const said = violationProofs(simulated(runOf({ mode: 'ap', ...run }), ms(until)));
   expect(said.length).toBe(1);
   return [said[0]!.headline, said[0]!.cause];
 }
 
-describe('one payment, one check, and what came between', () => {
+describe('the stated cause of a stale read', () => {
   const stale = (after: string): string =>
     `Ravi was shown ₹600, ${after} after Asha’s payment made it ₹500.`;
 
-  test('the copy still travelled', () => {
+  test('is replication lag if the update was still in flight', () => {
     const interventions = [pay(ms(1600), 'asha', 100), check(ms(1610), 'ravi')];
     expect(only({ interventions }, 3000)).toEqual([
       stale('10\u00a0ms'),
@@ -97,7 +108,7 @@ describe('one payment, one check, and what came between', () => {
     ]);
   });
 
-  test('the copy died in a cable that really took it', () => {
+  test('names the cut link in which the update was lost', () => {
     const interventions = [{ ...cut }, pay(ms(1610), 'asha', 100), check(ms(2000), 'ravi')];
     expect(only({ interventions }, 3000)).toEqual([
       stale('390\u00a0ms'),
@@ -105,7 +116,7 @@ describe('one payment, one check, and what came between', () => {
     ]);
   });
 
-  test('the copy was never sent', () => {
+  test('is the partition if the update was never sent', () => {
     const interventions = [{ ...cut }, pay(ms(2600), 'asha', 100), check(ms(2700), 'ravi')];
     expect(only({ interventions }, 3000)).toEqual([
       stale('100\u00a0ms'),
@@ -113,7 +124,7 @@ describe('one payment, one check, and what came between', () => {
     ]);
   });
 
-  test('the copy was never sent, and the cut has no name', () => {
+  test('lists the cut links if the scenario defines no named cut', () => {
     const fibres = ['western-line', 'airoli', 'sion-panvel-bridge'];
     const west = [{ kind: 'cut', at: ms(1600), fibres } as const];
     const without = { ...mumbai, cuts: [] };
@@ -121,13 +132,13 @@ describe('one payment, one check, and what came between', () => {
     expect(only({ scenario: without, interventions }, 3000)[1]).toBe(
       'The Western line, Airoli and Sion-Panvel bridge cables were cut, causing a network partition: Nariman Point could not replicate Asha’s ₹100 to Andheri, so the replica in Andheri answered Ravi without it.',
     );
-    // More was cut than parted the two: a named cut tells which cables did.
+    // If more links were cut than needed, a matching named cut narrows down the list.
     expect(only({ interventions }, 3000)[1]).toBe(
       'The Western line and Airoli cables were cut, causing a network partition: Nariman Point could not replicate Asha’s ₹100 to Andheri, so the replica in Andheri answered Ravi without it.',
     );
   });
 
-  test('the weather took the copy', () => {
+  test('is message loss if a lossy link dropped the update', () => {
     const lossy = [
       ...settings('transport', 'datagram'),
       ...['western-line', 'airoli'].flatMap((id) => settings(`fibres.${id}.loss`, 1)),
@@ -139,7 +150,7 @@ describe('one payment, one check, and what came between', () => {
     ]);
   });
 
-  test('the copy crashed before it was told', () => {
+  test('is a crash if the replica was down when the update was sent', () => {
     const interventions: Run['interventions'] = [
       { kind: 'crash', at: ms(1190), host: 'andheri' },
       pay(ms(1200), 'asha', 100),
@@ -152,7 +163,7 @@ describe('one payment, one check, and what came between', () => {
     ]);
   });
 
-  test('no more notes were kept for an absent copy', () => {
+  test('is the hint window if the replica was unreachable for too long', () => {
     const forgetful = [
       ...settings('services.main.dynamo.hintWindow', ms(500)),
       ...settings('services.main.dynamo.antiEntropyInterval', 0),
@@ -170,7 +181,7 @@ describe('one payment, one check, and what came between', () => {
     ]);
   });
 
-  test('somebody else saw the payment whose phone had no answer', () => {
+  test('contrasts two reads if the payment itself was never acknowledged', () => {
     const unsure = [
       ...settings('services.main.dynamo.n', 3),
       ...settings('services.main.write', 'ALL'),
@@ -182,14 +193,15 @@ describe('one payment, one check, and what came between', () => {
       check(ms(2800), 'ravi'),
     ];
     const simulation = simulated(runOf({ mode: 'ap', settings: unsure, interventions }), ms(4000));
-    const said = (tongue: Tongue): string => saidOf(simulation, tongue)[0]!.headline;
+    const said = (catalogues: ProofCatalogues): string =>
+      violationProofs(simulation, catalogues)[0]!.headline;
     expect(said(EN)).toBe('Asha saw ₹500, later Ravi saw the older ₹600.');
     expect(said(HI_LATN)).toBe('Asha ko ₹500 dikhe, uske baad Ravi ko purane ₹600.');
     expect(said(HI)).toBe('आशा को ₹500 दिखे, उसके बाद रवि को पुराने ₹600।');
   });
 });
 
-test('two small payments from one balance; and a clock that ran ahead wins over the later one', () => {
+test('explains a double spend and then a write lost to clock skew', () => {
   const interventions: Run['interventions'] = [
     { ...cut },
     pay(ms(2600), 'ravi', 100),
@@ -199,7 +211,9 @@ test('two small payments from one balance; and a clock that ran ahead wins over 
     check(ms(6500), 'asha'),
   ];
   const ahead = settings('hosts.andheri.clockOffset', ms(5000));
-  const said = saidOf(simulated(runOf({ mode: 'ap', settings: ahead, interventions }), ms(8000)));
+  const said = violationProofs(
+    simulated(runOf({ mode: 'ap', settings: ahead, interventions }), ms(8000)),
+  );
   expect(said.map(({ headline, cause, fine }) => [headline, cause, fine])).toEqual([
     [
       'Ravi and Asha both paid from the same ₹600; both were told yes.',
@@ -214,9 +228,11 @@ test('two small payments from one balance; and a clock that ran ahead wins over 
   ]);
 });
 
-test('in a crowd, too, a cause names cable, copies and people', () => {
+test('causes name the links, replicas and clients for background traffic too', () => {
   const crowd = (seed: number, until: number) =>
-    saidOf(simulated(runOf({ scenario: 'mumbai-island-cut', mode: 'ap', seed }), ms(until)));
+    violationProofs(
+      simulated(runOf({ scenario: 'mumbai-island-cut', mode: 'ap', seed }), ms(until)),
+    );
   expect(crowd(3, 3600)[0]!.cause).toBe(
     'Replication lag, not a partition: the message about Customer 8’s ₹14 had not yet reached the replica in Worli, which answered Customer 3 without it.',
   );
@@ -224,25 +240,25 @@ test('in a crowd, too, a cause names cable, copies and people', () => {
   expect(said.at(-1)!.cause).toBe(
     'The Mahim causeway, Dadar-Sion rail and harbour cables were cut, causing a network partition: Andheri could not replicate Customer 8’s ₹35 to Worli, so the replica in Worli answered Customer 4 without it.',
   );
-  // After the first contradiction the check begins anew; the later ones are told as plainly.
+  // The checker restarts after a violation; later violations must have full explanations too.
   for (const { headline, must } of said) {
     expect(headline).not.toContain('No order');
     expect(must).not.toBeNull();
   }
 });
 
-/** What no run of ours shows: hands move the messages, checker and measures are the real ones. */
-describe('by hand', () => {
-  const said = (stage: Stage): [string, string] => {
-    const all = caseOf(EN.words, mumbai, stage.history.records);
+/** Cases that no built-in run produces. Histories are scripted; the checker and measures are real. */
+describe('the explanation of a scripted violation', () => {
+  const said = (stage: MeasureHarness): [string, string] => {
+    const all = evidenceContext(EN.words, mumbai, stage.history.records);
     const { violations } = stage.measures();
     expect(violations.length).toBe(1);
     const { headline, cause } = runProof(EN.says, all, violations[0]!, []);
     return [headline, cause];
   };
 
-  test('a payment is gone before its own owner’s eyes', () => {
-    const stage = new Stage();
+  test('describes a client that no longer sees its own payment after a crash', () => {
+    const stage = new MeasureHarness();
     stage.pay(0);
     stage.crash(0);
     stage.restart(0);
@@ -253,8 +269,8 @@ describe('by hand', () => {
     ]);
   });
 
-  test('one phone pays twice from one balance', () => {
-    const stage = new Stage();
+  test('describes one client paying twice from the same balance', () => {
+    const stage = new MeasureHarness();
     stage.pay(0);
     stage.crash(0);
     stage.restart(0);
@@ -262,8 +278,8 @@ describe('by hand', () => {
     expect(said(stage)[0]).toBe('Asha paid twice from the same ₹600; both were told yes.');
   });
 
-  test('one person sees the new balance, later the old one', () => {
-    const stage = new Stage();
+  test('describes a client reading a new balance and then an older one', () => {
+    const stage = new MeasureHarness();
     const change = { kind: 'pay', amount: 100 } as const;
     const paid = stage.invoke(0, { f: 'update', key: 'wallet', change });
     const look = (seen: Value): void => {
@@ -274,8 +290,8 @@ describe('by hand', () => {
     expect(said(stage)[0]).toBe('Ravi saw ₹500, later the older ₹600.');
   });
 
-  test('a number nobody had made', () => {
-    const stage = new Stage();
+  test('blames the protocol for a read of a never-written value', () => {
+    const stage = new MeasureHarness();
     const read = stage.invoke(1, { f: 'read', key: 'wallet' });
     stage.complete(read, { seen: { id: 999, data: 7 }, answeredBy: [1] });
     expect(said(stage)).toEqual([
@@ -284,8 +300,8 @@ describe('by hand', () => {
     ]);
   });
 
-  test('nothing was cut, and nothing had been sent yet', () => {
-    const stage = new Stage();
+  test('reports a race if there was no partition and no update had been sent', () => {
+    const stage = new MeasureHarness();
     stage.pay(0);
     stage.check(1);
     expect(said(stage)[1]).toBe(
@@ -293,7 +309,7 @@ describe('by hand', () => {
     );
   });
 
-  test.each<[Death, string]>([
+  test.each<[LossReason, string]>([
     [
       'overload',
       'The replica in Worli had a full queue, dropped the message about Asha’s ₹1, and answered Ravi without it.',
@@ -302,15 +318,15 @@ describe('by hand', () => {
       'block',
       'Worli could not hear Nariman Point, so the replica that answered Ravi did not know of Asha’s ₹1.',
     ],
-  ])('a message that died: %s', (why, cause) => {
-    const stage = new Stage();
+  ])('names the reason for a dropped update: %s', (why, cause) => {
+    const stage = new MeasureHarness();
     stage.die(stage.send(stage.pay(0), 0, 1), why);
     stage.check(1);
     expect(said(stage)[1]).toBe(cause);
   });
 });
 
-test('all that were paid from one balance are counted, not only the two that prove it', () => {
+test('the double-spend text counts all payments from the same balance, not just the two in the proof', () => {
   const parts = { kind: 'cut', at: ms(1500), fibres: [...ISLAND, 'sion-panvel-bridge', 'airoli'] };
   const interventions = (third: number): Run['interventions'] => [
     { ...parts, kind: 'cut' },
@@ -320,7 +336,9 @@ test('all that were paid from one balance are counted, not only the two that pro
     pay(ms(6000), 'asha', third),
   ];
   const said = (third: number) =>
-    saidOf(simulated(runOf({ mode: 'ap', interventions: interventions(third) }), ms(8000)));
+    violationProofs(
+      simulated(runOf({ mode: 'ap', interventions: interventions(third) }), ms(8000)),
+    );
   expect(said(500)).toMatchObject([
     {
       headline: '₹1,000 was paid from ₹600.',

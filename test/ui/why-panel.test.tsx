@@ -1,22 +1,21 @@
-/** See why: every contradiction of a run opens its own proof and cause. */
 import { fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it, vi } from 'vitest';
-import { openHouse } from './house.tsx';
-import type { House } from './house.tsx';
+import { renderApp } from './render-app.tsx';
+import type { RenderedApp } from './render-app.tsx';
 import { check, ISLAND, ms, pay, runOf } from './runs.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
-/** A crowd under "always an answer": it contradicts itself before anything is cut. */
-async function crowd(contradictions: number): Promise<House> {
-  const house = await openHouse({ free: true });
+/** Plays background traffic under AP until it has that many violations, all before any partition. */
+async function crowd(violationCount: number): Promise<RenderedApp> {
+  const house = await renderApp({ free: true });
   const { actions } = house.theatre.app;
   const run = runOf({ scenario: 'mumbai-island-cut', mode: 'ap', seed: 2 });
   actions.openFile(JSON.stringify(run));
   house.until(({ scenario }) => scenario.name === 'mumbai-island-cut');
   actions.setSpeed(10);
   actions.play(true);
-  house.until(({ slice }) => slice.violations.length >= contradictions);
+  house.until(({ slice }) => slice.violations.length >= violationCount);
   actions.play(false);
   house.settle();
   return house;
@@ -26,8 +25,8 @@ const click = (name: string | RegExp): void => {
   fireEvent.click(screen.getByRole('button', { name }));
 };
 
-describe('see why', () => {
-  it('lists every contradiction with its cause, and opens the proof of the one chosen', async () => {
+describe('the “See why” panel', () => {
+  it('lists every violation with its cause and shows the proof of the selected one', async () => {
     const house = await crowd(3);
     const { violations } = house.state().slice;
     click('See why');
@@ -35,7 +34,7 @@ describe('see why', () => {
     const list = within(dialog).getAllByRole('list').at(-1)!;
     const entries = within(list).getAllByRole('button');
     expect(entries.length).toBe(violations.length);
-    // The matcher reads hard spaces as soft ones.
+    // The matcher normalizes non-breaking spaces, so the expected text must too.
     const lead = (): string =>
       (dialog.querySelector('.panel-lead')?.textContent ?? '').replaceAll('\u00a0', ' ');
     const rows = (): number => within(dialog).getAllByRole('row').length - 1;
@@ -47,13 +46,13 @@ describe('see why', () => {
       expect(entry).toHaveAttribute('aria-current', 'true');
       expect(entry).toHaveTextContent(lead());
       expect(dialog).not.toHaveTextContent('split brain');
-      // Each operation of the table has its bar in the picture.
+      // Each operation in the table has a bar in the diagram.
       expect(dialog.querySelectorAll('.proof-bar')).toHaveLength(rows());
     }
     expect(new Set(entries.map((entry) => entry.textContent)).size).toBe(entries.length);
   });
 
-  it('lists at most twenty, and says so', async () => {
+  it('lists at most 20 violations and reports the total', async () => {
     const house = await crowd(21);
     const of = house.state().slice.violations.length;
     click('See why');
@@ -62,12 +61,12 @@ describe('see why', () => {
     expect(dialog).toHaveTextContent(`The first 20 of ${of} violations`);
   });
 
-  it('lists nothing where there is one only', async () => {
-    const house = await openHouse({ free: true });
+  it('shows no list if there is only one violation', async () => {
+    const house = await renderApp({ free: true });
     const { actions } = house.theatre.app;
     const cut = { kind: 'cut', at: ms(1600), fibres: ISLAND } as const;
-    const hands = [{ ...cut }, pay(ms(2600), 'asha', 400), pay(ms(2700), 'ravi', 300)];
-    actions.openFile(JSON.stringify(runOf({ mode: 'ap', interventions: hands })));
+    const interventions = [{ ...cut }, pay(ms(2600), 'asha', 400), pay(ms(2700), 'ravi', 300)];
+    actions.openFile(JSON.stringify(runOf({ mode: 'ap', interventions })));
     house.until(({ mode }) => mode === 'ap');
     actions.play(true);
     house.until(({ slice }) => slice.violations.length === 1);
@@ -78,17 +77,17 @@ describe('see why', () => {
     expect(within(dialog).queryByRole('button', { name: /Certain since/ })).toBeNull();
   });
 
-  it('tells the payment that both started from apart from the two that contradict', async () => {
-    const house = await openHouse({ free: true });
+  it('distinguishes the two conflicting payments from the earlier payment that both built on', async () => {
+    const house = await renderApp({ free: true });
     const { actions } = house.theatre.app;
     const cut = { kind: 'cut', at: ms(2000), fibres: ISLAND } as const;
-    const hands = [
+    const interventions = [
       pay(ms(1200), 'asha', 100),
       { ...cut },
       pay(ms(2600), 'asha', 400),
       pay(ms(2700), 'ravi', 300),
     ];
-    actions.openFile(JSON.stringify(runOf({ mode: 'ap', interventions: hands })));
+    actions.openFile(JSON.stringify(runOf({ mode: 'ap', interventions })));
     house.until(({ mode }) => mode === 'ap');
     actions.play(true);
     house.until(({ slice }) => slice.violations.length === 1);
@@ -109,13 +108,18 @@ describe('see why', () => {
     expect(dialog).toHaveTextContent('This is split brain');
   });
 
-  it('names what was confirmed and then lost, and why', async () => {
-    const house = await openHouse({ free: true });
+  it('names an acknowledged write that was lost and explains why', async () => {
+    const house = await renderApp({ free: true });
     const { actions } = house.theatre.app;
     const cut = { kind: 'cut', at: ms(1600), fibres: ISLAND } as const;
     const heal = { kind: 'heal', at: ms(3500), fibres: ISLAND } as const;
-    const hands = [{ ...cut }, pay(ms(2600), 'asha', 400), pay(ms(2700), 'ravi', 300), { ...heal }];
-    actions.openFile(JSON.stringify(runOf({ mode: 'ap', interventions: hands })));
+    const interventions = [
+      { ...cut },
+      pay(ms(2600), 'asha', 400),
+      pay(ms(2700), 'ravi', 300),
+      { ...heal },
+    ];
+    actions.openFile(JSON.stringify(runOf({ mode: 'ap', interventions })));
     house.until(({ mode }) => mode === 'ap');
     actions.play(true);
     house.until(({ slice }) => slice.lostWrites.length > 0);
@@ -127,19 +131,19 @@ describe('see why', () => {
     );
   });
 
-  it('of a run whose answers fit shows the order in which they do, and what has no place in it', async () => {
-    const house = await openHouse({ free: true });
+  it('shows the linearization of a valid run and notes the refused requests that it omits', async () => {
+    const house = await renderApp({ free: true });
     const { actions } = house.theatre.app;
     const cut = { kind: 'cut', at: ms(1600), fibres: ISLAND } as const;
-    const hands = [
+    const interventions = [
       pay(ms(1200), 'asha', 100),
       { ...cut },
       pay(ms(2600), 'asha', 400),
       pay(ms(2700), 'ravi', 300),
       check(ms(3400), 'ravi'),
     ];
-    actions.openFile(JSON.stringify(runOf({ mode: 'cp', interventions: hands })));
-    house.until(({ run }) => run.interventions.length === hands.length);
+    actions.openFile(JSON.stringify(runOf({ mode: 'cp', interventions })));
+    house.until(({ run }) => run.interventions.length === interventions.length);
     actions.play(true);
     house.until(({ slice }) => slice.time > ms(4500));
     house.settle();

@@ -1,4 +1,4 @@
-/** Why an operation failed or is pending, in the words on the page: read off real runs. */
+/** The text that explains failed and pending operations, generated from real runs. */
 import { expect, test } from 'vitest';
 import type {
   Intervention,
@@ -7,15 +7,15 @@ import type {
   Run,
   Simulation,
 } from '../../src/engine/index.ts';
-import { learn, NO_FACTS } from '../../src/store/opening/opening-facts.ts';
-import { captionText } from '../../src/ui/told/caption-text.ts';
+import { updateOpeningFacts, NO_FACTS } from '../../src/store/opening/opening-facts.ts';
+import { captionText } from '../../src/ui/text/caption-text.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
 import { whyText } from '../../src/ui/panels/operations/operations.tsx';
-import { en } from '../../src/words/en.ts';
+import { en } from '../../src/i18n/en.ts';
 import { EN, HI, HI_LATN, check, ISLAND, ms, pay, runOf, simulated } from './runs.ts';
-import type { Tongue } from './runs.ts';
+import type { ProofCatalogues } from './runs.ts';
 
-const saidOf = ({ words, says }: Tongue, one: OperationRecord, host: string) =>
+const explanationOf = ({ words, says }: ProofCatalogues, one: OperationRecord, host: string) =>
   whyText(words, says, one, host);
 
 function only({ history }: Simulation): OperationRecord {
@@ -23,7 +23,7 @@ function only({ history }: Simulation): OperationRecord {
   return history[0]!;
 }
 
-test('refused on the small side: it reaches too few', () => {
+test('explains a refusal on the minority side by the missing majority', () => {
   const one = only(
     simulated(
       runOf({
@@ -33,27 +33,27 @@ test('refused on the small side: it reaches too few', () => {
     ),
   );
   expect(one).toMatchObject({ outcome: 'failed', why: 'no-leader' });
-  expect(saidOf(EN, one, 'nariman-point')).toBe(
+  expect(explanationOf(EN, one, 'nariman-point')).toBe(
     'Nariman Point reaches 2 of 5 replicas, which is no majority. It refuses rather than guess.',
   );
 });
 
-test('refused before anybody leads: all can be reached, and that is what is said', () => {
+test('explains a refusal before the first election by the missing leader', () => {
   const one = only(simulated(runOf({ interventions: [pay(ms(20), 'ravi', 100)] }), ms(2000)));
   expect(one).toMatchObject({ why: 'no-leader', reply: { gathered: { have: 5, need: 3 } } });
-  expect(saidOf(EN, one, 'andheri')).toBe(
+  expect(explanationOf(EN, one, 'andheri')).toBe(
     'Andheri reaches 5 of 5 replicas, a majority, but they had not elected a leader yet.',
   );
-  expect(saidOf(HI_LATN, one, 'andheri')).toBe(
+  expect(explanationOf(HI_LATN, one, 'andheri')).toBe(
     'Andheri 5 mein se 5 replicas tak pahunchta hai, yaani majority hai, par tab tak leader nahi chuna gaya tha.',
   );
-  expect(saidOf(HI, one, 'andheri')).toBe(
+  expect(explanationOf(HI, one, 'andheri')).toBe(
     'अंधेरी 5 में से 5 replica तक पहुँचता है, यानी majority है, पर तब तक leader नहीं चुना गया था।',
   );
 });
 
-/** Strict quorums just after a cut: nobody is suspected yet, so the question is asked in vain. */
-const inVain = (act: typeof pay | typeof check, readTimeout: number) =>
+/** Runs a strict-quorum operation just after a cut. No peer is suspected yet, so it times out. */
+const timedOut = (act: typeof pay | typeof check, readTimeout: number) =>
   only(
     simulated(
       runOf({
@@ -65,32 +65,32 @@ const inVain = (act: typeof pay | typeof check, readTimeout: number) =>
     ),
   );
 
-test('a payment that never got to write did not happen, and no doubt is cast on that', () => {
-  const one = inVain(pay, ms(300));
+test('says that nothing was written if a payment timed out before its write phase', () => {
+  const one = timedOut(pay, ms(300));
   expect(one).toMatchObject({ outcome: 'failed', why: 'timed-out' });
-  expect(saidOf(EN, one, 'nariman-point')).toBe(
+  expect(explanationOf(EN, one, 'nariman-point')).toBe(
     'No quorum answered in 303\u00a0ms, so nothing was written.',
   );
 });
 
-test('a payment whose phone gave up is pending, and a check just has no answer', () => {
-  const paid = inVain(pay, ms(5000));
+test('says that a timed-out payment may have happened, but only “no answer” for a read', () => {
+  const paid = timedOut(pay, ms(5000));
   expect(paid).toMatchObject({ outcome: 'unknown', why: 'timed-out' });
-  expect(saidOf(EN, paid, 'nariman-point')).toBe(
+  expect(explanationOf(EN, paid, 'nariman-point')).toBe(
     'No answer in 1.0\u00a0s. It may or may not have happened.',
   );
-  const checked = inVain(check, ms(300));
+  const checked = timedOut(check, ms(300));
   expect(checked).toMatchObject({ outcome: 'unknown', why: 'timed-out' });
-  expect(saidOf(EN, checked, 'nariman-point')).toBe('No answer in 303\u00a0ms.');
+  expect(explanationOf(EN, checked, 'nariman-point')).toBe('No answer in 303\u00a0ms.');
 });
 
-test('under "always an answer" with a write to ALL nobody is said to answer alone', () => {
+test('under AP with W = ALL, the caption says that payments are refused during a partition', () => {
   const cut = { kind: 'cut', at: ms(1600), fibres: ISLAND } as const;
   const said = (settings: Run['settings']) => {
     const run = runOf({ mode: 'ap', settings, interventions: [{ ...cut }] });
     const simulation = simulated(run, ms(2600));
     const { scenario } = simulation;
-    const told = {
+    const state = {
       beat: null,
       asked: null,
       facts: null,
@@ -100,7 +100,7 @@ test('under "always an answer" with a write to ALL nobody is said to answer alon
       mode: 'ap',
     } as const;
     return captionText(en, {
-      ...told,
+      ...state,
       scenario,
       run,
       playhead: ms(2600),
@@ -115,14 +115,14 @@ test('under "always an answer" with a write to ALL nobody is said to answer alon
   });
 });
 
-test('the opening says that a refused first payment failed, and that a silent one is pending', () => {
+test('the opening’s caption distinguishes a refused first payment from an unanswered one', () => {
   const said = (changes: Partial<Run>, until: number): string => {
     const run = runOf({ ...changes, mode: changes.mode ?? 'cp' });
     const simulation = simulated(run, until);
     const { scenario } = simulation;
     const slice = takeSlice(simulation, run);
-    const facts = learn(NO_FACTS, 'first-rule', scenario, slice, []);
-    const told = {
+    const facts = updateOpeningFacts(NO_FACTS, 'first-rule', scenario, slice, []);
+    const state = {
       beat: 'agree',
       asked: null,
       facts,
@@ -132,7 +132,7 @@ test('the opening says that a refused first payment failed, and that a silent on
       lock: 'none',
       replaying: null,
     } as const;
-    return captionText(en, { ...told, mode: run.mode!, run, playhead: until }).main;
+    return captionText(en, { ...state, mode: run.mode!, run, playhead: until }).main;
   };
   const first = pay(ms(20), 'asha', 100);
   expect(said({ interventions: [first] }, ms(100))).toBe(
@@ -148,11 +148,11 @@ test('the opening says that a refused first payment failed, and that a silent on
   );
 });
 
-test('in free play the caption names what is broken besides cables, and who can still decide', () => {
+test('the free-play caption reports crashes, pauses, blocks and storms, and whether a majority remains', () => {
   const said = (mode: Mode, acts: readonly Intervention[], until = ms(2600)): string => {
     const run = runOf({ mode, interventions: [...acts] });
     const simulation = simulated(run, until);
-    const told = {
+    const state = {
       beat: null,
       asked: null,
       facts: null,
@@ -162,7 +162,7 @@ test('in free play the caption names what is broken besides cables, and who can 
     } as const;
     const { scenario } = simulation;
     const slice = takeSlice(simulation, run);
-    return captionText(en, { ...told, mode, scenario, run, playhead: until, slice }).main;
+    return captionText(en, { ...state, mode, scenario, run, playhead: until, slice }).main;
   };
   const crash = (host: string, at: number) => ({ kind: 'crash', host, at }) as const;
   const three = [crash('andheri', ms(1600)), crash('vashi', ms(1601)), crash('bkc', ms(1602))];
@@ -185,7 +185,7 @@ test('in free play the caption names what is broken besides cables, and who can 
   const storm: Intervention = { kind: 'storm', fibres, duration: ms(5000), at: ms(1600) };
   expect(said('cp', [storm])).toBe(en.free.rough);
   expect(said('cp', [storm], ms(8000))).toBe(`${en.free.joined} ${en.free.act}`);
-  // The side with more copies decides nothing once two of its three are gone.
+  // With two of its three replicas down, the larger side has no majority either.
   const cut = { kind: 'cut', at: ms(1500), fibres: ISLAND } as const;
   expect(said('cp', [cut])).toContain('The south has no majority');
   expect(said('cp', [cut, ...three.slice(0, 2)])).toBe(en.free.cpNobody);

@@ -1,4 +1,4 @@
-/** What a phone knows of the age of what it was told. */
+/** How a phone's summary tracks the age of its last reply. */
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import { ENGINE_REVISION } from '../../src/engine/index.ts';
@@ -10,7 +10,7 @@ const SECOND = 1_000_000;
 const looks = (at: number) =>
   ({ kind: 'invoke', at, client: 'kabir', act: { kind: 'check', key: 'expected' } }) as const;
 
-/** Kabir's phone in the north, which is cut off from 20 s on; he looks at 15, 27 and 38 s. */
+/** Kabir's phone after reads at 15, 27 and 38 s. His side is partitioned from 20 s on. */
 function phonesUnder(strategy: string) {
   const run: Run = {
     scenario: {
@@ -29,13 +29,13 @@ function phonesUnder(strategy: string) {
   });
 }
 
-test('where answers say how old they are a phone keeps it, until another answer comes', () => {
+test('under bounded staleness, a phone keeps its value’s as-of time until the next successful read', () => {
   const [before, during, dark] = phonesUnder('say-how-old');
   expect(before!.asOf! / SECOND).toBeCloseTo(15, 0);
   expect(during!.asOf! / SECOND).toBeCloseTo(20, 0);
   expect(dark).toMatchObject({ asOf: during!.asOf, last: { outcome: 'failed', why: 'too-old' } });
 });
 
-test('elsewhere it knows nothing of it', () => {
+test('without bounded staleness, a phone has no as-of time', () => {
   for (const phone of phonesUnder('guess')) expect(phone).not.toHaveProperty('asOf');
 });

@@ -1,222 +1,222 @@
-/** The application in free play: hands, rules, speed, links, reloads, a worker that dies. */
+/** The app in free play: interventions, modes, speed, links, reloads and worker failures. */
 import { describe, expect, test, vi } from 'vitest';
 import { createSimulation, LIMITS } from '../../src/engine/index.ts';
 import { decodeLink, encodeLink } from '../../src/share/link.ts';
 import { ISLAND } from '../engine/runs.ts';
-import { openTheatre } from './theatre.ts';
-import type { Theatre, TheatreOptions } from './theatre.ts';
+import { openAppHarness } from './app-harness.ts';
+import type { AppHarness, AppHarnessOptions } from './app-harness.ts';
 
-// Whole runs on a busy machine; nothing here waits.
+// Generous timeout for full simulations on a busy machine.
 vi.setConfig({ testTimeout: 120_000 });
 
-function freePlay(options: TheatreOptions = {}): Theatre {
-  const theatre = openTheatre(options);
-  theatre.app.actions.skipOpening();
-  theatre.until((state) => state.playhead > 1_100_000);
-  return theatre;
+function freePlay(options: AppHarnessOptions = {}): AppHarness {
+  const harness = openAppHarness(options);
+  harness.app.actions.skipOpening();
+  harness.until((state) => state.playhead > 1_100_000);
+  return harness;
 }
 
-function prefixHashOf(theatre: Theatre): number {
-  const { run, playhead } = theatre.state();
+function prefixHashOf(harness: AppHarness): number {
+  const { run, playhead } = harness.state();
   const simulation = createSimulation(run);
   simulation.runUntil(playhead);
   return simulation.prefixHash();
 }
 
-/** Plays the opening's hands freely: a cut, a refused payment and a paid one. */
-function crisis(theatre: Theatre): void {
-  const { actions } = theatre.app;
+/** Repeats the opening's interventions in free play: a partition, a refused and a successful payment. */
+function crisis(harness: AppHarness): void {
+  const { actions } = harness.app;
   actions.cut(ISLAND);
-  theatre.until((state) => state.slice.groups.length === 2);
-  theatre.until((state) => state.playhead - (state.slice.cutSince ?? 0) > 900_000);
+  harness.until((state) => state.slice.groups.length === 2);
+  harness.until((state) => state.playhead - (state.slice.cutSince ?? 0) > 900_000);
   actions.pay('asha', 400);
-  theatre.until((state) => state.slice.phones[0]?.last?.outcome === 'failed');
+  harness.until((state) => state.slice.phones[0]?.last?.outcome === 'failed');
   actions.pay('ravi', 300);
-  theatre.until((state) => state.slice.phones[1]?.last?.outcome === 'ok');
+  harness.until((state) => state.slice.phones[1]?.last?.outcome === 'ok');
   actions.play(false);
-  theatre.until((state) => state.slice.time === state.playhead);
+  harness.until((state) => state.slice.time === state.playhead);
 }
 
-describe('hands', () => {
-  test('the other rule replays the same hands to the same moment, and back', () => {
-    const theatre = freePlay();
-    crisis(theatre);
-    const before = theatre.state();
+describe('interventions in free play', () => {
+  test('changing the mode replays the same interventions to the same time, and changing back restores it', () => {
+    const harness = freePlay();
+    crisis(harness);
+    const before = harness.state();
     expect(before.slice.verdict).toBe('ok');
-    theatre.app.actions.setMode('ap');
-    theatre.until((state) => state.mode === 'ap' && state.slice.verdict === 'violated');
-    expect(theatre.state().playhead).toBe(before.playhead);
-    expect(theatre.state().run).toEqual({ ...before.run, mode: 'ap' });
-    theatre.app.actions.setMode('cp');
-    theatre.until((state) => state.mode === 'cp' && state.slice.verdict === 'ok');
-    theatre.until((state) => state.slice.time === state.playhead);
-    expect(theatre.state().slice.prefixHash).toBe(before.slice.prefixHash);
-    expect(theatre.state().branches.length).toBe(2);
+    harness.app.actions.setMode('ap');
+    harness.until((state) => state.mode === 'ap' && state.slice.verdict === 'violated');
+    expect(harness.state().playhead).toBe(before.playhead);
+    expect(harness.state().run).toEqual({ ...before.run, mode: 'ap' });
+    harness.app.actions.setMode('cp');
+    harness.until((state) => state.mode === 'cp' && state.slice.verdict === 'ok');
+    harness.until((state) => state.slice.time === state.playhead);
+    expect(harness.state().slice.prefixHash).toBe(before.slice.prefixHash);
+    expect(harness.state().branches.length).toBe(2);
   });
 
-  test('a link shared while another run is on its way names no hash of the run before', () => {
-    const theatre = freePlay();
-    crisis(theatre);
-    theatre.app.actions.play(false);
+  test('a link created during a replay omits the previous run’s hash', () => {
+    const harness = freePlay();
+    crisis(harness);
+    harness.app.actions.play(false);
     const hash = (): number | null => {
-      const decoded = decodeLink(theatre.app.actions.link({}).fragment);
+      const decoded = decodeLink(harness.app.actions.link({}).fragment);
       if (!decoded.ok) throw new Error(decoded.problem.kind);
       return decoded.value.prefixHash;
     };
-    for (let frames = 0; frames < 20; frames++) theatre.frame();
-    expect(hash()).toBe(theatre.state().slice.prefixHash);
-    theatre.app.actions.setMode('ap');
-    expect(theatre.state().run.mode).toBe('ap');
+    for (let frames = 0; frames < 20; frames++) harness.frame();
+    expect(hash()).toBe(harness.state().slice.prefixHash);
+    harness.app.actions.setMode('ap');
+    expect(harness.state().run.mode).toBe('ap');
     expect(hash()).toBeNull();
-    theatre.until((state) => state.mode === 'ap' && state.slice.verdict === 'violated');
-    for (let frames = 0; frames < 20; frames++) theatre.frame();
-    expect(hash()).toBe(theatre.state().slice.prefixHash);
+    harness.until((state) => state.mode === 'ap' && state.slice.verdict === 'violated');
+    for (let frames = 0; frames < 20; frames++) harness.frame();
+    expect(hash()).toBe(harness.state().slice.prefixHash);
   });
 
-  test('undo, redo and repair', () => {
-    const theatre = freePlay();
-    crisis(theatre);
-    const { actions } = theatre.app;
+  test('can be undone, redone and reverted by “Repair all”', () => {
+    const harness = freePlay();
+    crisis(harness);
+    const { actions } = harness.app;
     actions.undo();
-    theatre.until((state) => state.slice.operations.length === 1);
-    expect(theatre.state()).toMatchObject({ canUndo: true, canRedo: true });
+    harness.until((state) => state.slice.operations.length === 1);
+    expect(harness.state()).toMatchObject({ canUndo: true, canRedo: true });
     actions.redo();
-    theatre.until((state) => state.slice.operations.length === 2);
+    harness.until((state) => state.slice.operations.length === 2);
     actions.repairAll();
     actions.play(true);
-    theatre.until((state) => state.slice.groups.length === 1);
-    expect(theatre.state().run.interventions.at(-1)?.kind).toBe('heal');
+    harness.until((state) => state.slice.groups.length === 1);
+    expect(harness.state().run.interventions.at(-1)?.kind).toBe('heal');
   });
 
-  test('what a paused phone is asked is answered: time goes on', () => {
-    const theatre = freePlay();
-    theatre.app.actions.play(false);
-    theatre.app.actions.pay('ravi', 300);
-    theatre.until((state) => state.slice.phones[1]?.last?.outcome === 'ok', 10_000);
+  test('a payment made while paused resumes playback and is answered', () => {
+    const harness = freePlay();
+    harness.app.actions.play(false);
+    harness.app.actions.pay('ravi', 300);
+    harness.until((state) => state.slice.phones[1]?.last?.outcome === 'ok', 10_000);
   });
 
-  test('undo says what it took back', () => {
-    const theatre = freePlay();
-    theatre.app.actions.pay('ravi', 300);
-    theatre.until((state) => state.slice.phones[1]?.last?.outcome === 'ok');
-    theatre.app.actions.undo();
-    expect(theatre.state().notice).toMatchObject({
+  test('undo shows a notice naming the undone intervention', () => {
+    const harness = freePlay();
+    harness.app.actions.pay('ravi', 300);
+    harness.until((state) => state.slice.phones[1]?.last?.outcome === 'ok');
+    harness.app.actions.undo();
+    expect(harness.state().notice).toMatchObject({
       key: 'undone',
       parameters: { kind: 'pay', client: 'ravi', amount: 300 },
       action: 'redo',
     });
   });
 
-  test('what changes nothing is said, not done', () => {
-    const theatre = freePlay();
-    theatre.app.actions.heal(ISLAND);
-    theatre.until((state) => state.notice?.key === 'handNothing');
-    expect(theatre.state().notice?.hand).toEqual({ kind: 'heal', fibres: ISLAND });
-    expect(theatre.state().run.interventions).toEqual([]);
+  test('an intervention without effect shows a notice and is not recorded', () => {
+    const harness = freePlay();
+    harness.app.actions.heal(ISLAND);
+    harness.until((state) => state.notice?.key === 'handNothing');
+    expect(harness.state().notice?.hand).toEqual({ kind: 'heal', fibres: ISLAND });
+    expect(harness.state().run.interventions).toEqual([]);
   });
 
-  test('a phone that waits for an answer makes no second call', () => {
-    const theatre = freePlay();
-    theatre.app.actions.pay('asha', 50);
-    theatre.until((state) => state.slice.phones[0]?.last?.outcome === null);
-    theatre.app.actions.pay('asha', 50);
-    expect(theatre.state().notice?.key).toBe('busy');
-    theatre.until((state) => state.slice.phones[0]?.last?.outcome === 'ok');
-    expect(theatre.state().run.interventions.length).toBe(1);
+  test('a client with a request in flight refuses a second request', () => {
+    const harness = freePlay();
+    harness.app.actions.pay('asha', 50);
+    harness.until((state) => state.slice.phones[0]?.last?.outcome === null);
+    harness.app.actions.pay('asha', 50);
+    expect(harness.state().notice?.key).toBe('busy');
+    harness.until((state) => state.slice.phones[0]?.last?.outcome === 'ok');
+    expect(harness.state().run.interventions.length).toBe(1);
   });
 
-  test('a single cable reroutes, and the message names the way and the next cable', () => {
-    const theatre = freePlay();
-    theatre.app.actions.cut(['mahim-causeway', 'dadar-sion-rail']);
-    theatre.until((state) => state.notice !== null);
-    expect(theatre.state().notice).toMatchObject({
+  test('a cut that only reroutes traffic names the detour and the last link to cut', () => {
+    const harness = freePlay();
+    harness.app.actions.cut(['mahim-causeway', 'dadar-sion-rail']);
+    harness.until((state) => state.notice !== null);
+    expect(harness.state().notice).toMatchObject({
       key: 'reroutedOneMore',
       parameters: { via: 'vashi', joins: 'south' },
       fibre: 'harbour',
     });
   });
 
-  test('model time holds while a stroke is drawn', () => {
-    const theatre = freePlay();
-    theatre.app.actions.holdFor(true);
-    theatre.frame();
-    const { playhead } = theatre.state();
-    for (let i = 0; i < 60; i++) theatre.frame();
-    theatre.app.actions.holdFor(false);
-    expect(theatre.app.frame()?.time).toBeLessThanOrEqual(playhead + 16_000 * 25);
-    const stood = theatre.app.frame()?.time ?? 0;
-    for (let i = 0; i < 60; i++) theatre.frame();
-    expect(theatre.app.frame()?.time).toBeGreaterThan(stood);
+  test('simulated time pauses during a cut gesture', () => {
+    const harness = freePlay();
+    harness.app.actions.holdFor(true);
+    harness.frame();
+    const { playhead } = harness.state();
+    for (let i = 0; i < 60; i++) harness.frame();
+    harness.app.actions.holdFor(false);
+    expect(harness.app.frame()?.time).toBeLessThanOrEqual(playhead + 16_000 * 25);
+    const stood = harness.app.frame()?.time ?? 0;
+    for (let i = 0; i < 60; i++) harness.frame();
+    expect(harness.app.frame()?.time).toBeGreaterThan(stood);
   });
 });
 
-describe('speed', () => {
-  test('Auto slows for a hand: a hop takes about half a second, and the chip says why', () => {
-    const theatre = freePlay();
-    theatre.app.actions.pay('asha', 50);
-    theatre.until((state) => state.speed.because === 'hand', 1000);
-    const start = theatre.app.frame()?.time ?? 0;
-    for (let i = 0; i < 60; i++) theatre.frame();
-    const shown = (theatre.app.frame()?.time ?? 0) - start;
+describe('playback speed', () => {
+  test('Auto slows to about 40 ms per second while a user’s request is in flight, and reports why', () => {
+    const harness = freePlay();
+    harness.app.actions.pay('asha', 50);
+    harness.until((state) => state.speed.because === 'hand', 1000);
+    const start = harness.app.frame()?.time ?? 0;
+    for (let i = 0; i < 60; i++) harness.frame();
+    const shown = (harness.app.frame()?.time ?? 0) - start;
     expect(shown).toBeGreaterThan(30_000);
     expect(shown).toBeLessThan(50_000);
   });
 
-  test('a chosen speed ends Auto, and A resumes it; neither changes the run', () => {
-    const theatre = freePlay();
-    theatre.app.actions.setSpeed(10);
-    for (let i = 0; i < 60; i++) theatre.frame();
-    expect(theatre.state().speed).toMatchObject({ auto: false, factor: 10 });
-    expect(theatre.state().playhead).toBeGreaterThan(8_000_000);
-    theatre.app.actions.setSpeed('auto');
-    for (let i = 0; i < 60; i++) theatre.frame();
-    expect(theatre.state().speed).toMatchObject({ auto: true, because: 'calm', factor: 1 });
-    theatre.app.actions.play(false);
-    theatre.until((state) => state.slice.time === state.playhead);
-    expect(theatre.state().slice.prefixHash).toBe(prefixHashOf(theatre));
+  test('switching between a fixed speed and Auto does not change the run', () => {
+    const harness = freePlay();
+    harness.app.actions.setSpeed(10);
+    for (let i = 0; i < 60; i++) harness.frame();
+    expect(harness.state().speed).toMatchObject({ auto: false, factor: 10 });
+    expect(harness.state().playhead).toBeGreaterThan(8_000_000);
+    harness.app.actions.setSpeed('auto');
+    for (let i = 0; i < 60; i++) harness.frame();
+    expect(harness.state().speed).toMatchObject({ auto: true, because: 'calm', factor: 1 });
+    harness.app.actions.play(false);
+    harness.until((state) => state.slice.time === state.playhead);
+    expect(harness.state().slice.prefixHash).toBe(prefixHashOf(harness));
   });
 
-  test('a tab that was hidden goes on where it stood', () => {
-    const theatre = freePlay();
-    const before = theatre.app.frame()?.time ?? 0;
-    theatre.frame(60_000);
-    theatre.frame(16);
-    expect((theatre.app.frame()?.time ?? 0) - before).toBeLessThan(200_000);
+  test('does not jump ahead after the tab was hidden', () => {
+    const harness = freePlay();
+    const before = harness.app.frame()?.time ?? 0;
+    harness.frame(60_000);
+    harness.frame(16);
+    expect((harness.app.frame()?.time ?? 0) - before).toBeLessThan(200_000);
   });
 
-  test('steps go back and forth without changing what is there', () => {
-    const theatre = freePlay();
-    crisis(theatre);
-    const { playhead, slice } = theatre.state();
+  test('stepping back and forward returns to the same time and hash', () => {
+    const harness = freePlay();
+    crisis(harness);
+    const { playhead, slice } = harness.state();
     for (const direction of [-1, -1, 1, 1] as const) {
-      theatre.app.actions.step(direction);
-      theatre.until((state) => theatre.app.frame()?.time === state.playhead);
+      harness.app.actions.step(direction);
+      harness.until((state) => harness.app.frame()?.time === state.playhead);
     }
-    expect(theatre.state().playhead).toBe(playhead);
-    expect(theatre.app.frame()?.prefixHash).toBe(slice.prefixHash);
-    expect(theatre.state().branches).toEqual([]);
+    expect(harness.state().playhead).toBe(playhead);
+    expect(harness.app.frame()?.prefixHash).toBe(slice.prefixHash);
+    expect(harness.state().branches).toEqual([]);
   });
 });
 
 describe('links and reloads', () => {
-  test('a link opened elsewhere shows the same moment, paused, without the opening', () => {
+  test('a shared link opens paused at the same time and skips the opening', () => {
     const sender = freePlay();
     crisis(sender);
     const fragment = sender.app.actions.link({}).fragment;
-    const receiver = openTheatre({ fragment });
+    const receiver = openAppHarness({ fragment });
     receiver.until((state) => state.slice.time > 0 && state.slice.time === state.playhead);
     expect(receiver.state()).toMatchObject({ beat: null, playing: false });
     expect(receiver.state().run).toEqual(sender.state().run);
     expect(receiver.state().slice.traceHash).toBe(sender.state().slice.traceHash);
   });
 
-  test('on the way to a link’s moment nothing is shown of the moments before it', () => {
+  test('no intermediate frame is shown while seeking to a link’s time', () => {
     const sender = freePlay();
     crisis(sender);
     const fragment = sender.app.actions.link({}).fragment;
     const { playhead } = sender.state();
-    // So slow that the worker gets there in many frames.
-    const receiver = openTheatre({ fragment, lookMs: 6 });
+    // Slows the worker so that the seek takes several frames.
+    const receiver = openAppHarness({ fragment, lookMs: 6 });
     expect(receiver.state().replaying).toBe('blank');
     const seen = new Set<number>();
     receiver.app.onFrame((frame) => seen.add(frame.time));
@@ -235,72 +235,72 @@ describe('links and reloads', () => {
     expect(receiver.state().slice.time).toBe(playhead);
   });
 
-  test('a link pasted into a page leaves what it shows until the moment is there', () => {
+  test('a pasted link leaves the current run on screen until its seek finishes', () => {
     const sender = freePlay();
     crisis(sender);
     const fragment = sender.app.actions.link({}).fragment;
-    const receiver = openTheatre({ lookMs: 7, frameMs: 200 });
+    const receiver = openAppHarness({ lookMs: 7, frameMs: 200 });
     receiver.app.actions.skipOpening();
     receiver.until((state) => state.slice.time > 1_100_000 && !state.replaying);
     const { slice } = receiver.state();
     receiver.app.actions.openLink(fragment);
     const slices = new Set<unknown>();
     receiver.app.store.subscribe((state) => slices.add(state.slice));
-    let told = false;
+    let sawSlowReplay = false;
     receiver.until((state) => {
-      told ||= state.replaying === 'slow';
+      sawSlowReplay ||= state.replaying === 'slow';
       return state.slice.time === sender.state().playhead;
     });
-    expect(told).toBe(true);
+    expect(sawSlowReplay).toBe(true);
     expect([...slices].filter((one) => one !== slice)).toHaveLength(1);
     expect(receiver.state().replaying).toBeNull();
   });
 
-  test('a link of another engine says so; one whose moment came out otherwise, too', () => {
+  test('warns if a link’s hash differs or its engine revision is different', () => {
     const sender = freePlay();
     crisis(sender);
     const decoded = decodeLink(sender.app.actions.link({}).fragment);
     if (!decoded.ok) throw new Error('our own link');
     const link = decoded.value;
-    const tell = (changed: typeof link): unknown => {
+    const noticeFor = (changed: typeof link): unknown => {
       const encoded = encodeLink(changed);
       const fragment = encoded.ok ? encoded.value : '';
-      const receiver = openTheatre({ fragment });
+      const receiver = openAppHarness({ fragment });
       receiver.until((state) => state.slice.time > 0 && state.slice.time === state.playhead);
       receiver.frame();
       return receiver.state().notice?.key ?? null;
     };
-    expect(tell(link)).toBeNull();
-    expect(tell({ ...link, prefixHash: 1 })).toBe('hashDiffers');
+    expect(noticeFor(link)).toBeNull();
+    expect(noticeFor({ ...link, prefixHash: 1 })).toBe('hashDiffers');
     const newer = { ...link, run: { ...link.run, engineRevision: 99 } };
-    expect(tell(newer)).toBe('otherRevision');
+    expect(noticeFor(newer)).toBe('otherRevision');
   });
 
-  test('a bad link is told, and the run stays', () => {
-    const theatre = freePlay();
-    const { run } = theatre.state();
+  test('an invalid link or file shows a notice and keeps the current run', () => {
+    const harness = freePlay();
+    const { run } = harness.state();
     for (const fragment of ['', 'x', '1.', '1.AAAA', '9.AAAA', `1.${'A'.repeat(20_000)}`]) {
-      theatre.app.actions.dismissNotice();
-      theatre.app.actions.openLink(fragment);
-      expect(theatre.state().notice?.key).toBe('link');
-      expect(theatre.state().run).toEqual(run);
+      harness.app.actions.dismissNotice();
+      harness.app.actions.openLink(fragment);
+      expect(harness.state().notice?.key).toBe('link');
+      expect(harness.state().run).toEqual(run);
     }
     for (const text of ['', '{', '[]', '{"scenario": "atlantis"}', '{"version": 1}']) {
-      theatre.app.actions.dismissNotice();
-      theatre.app.actions.openFile(text);
-      expect(theatre.state().notice?.key).toBe('file');
-      expect(theatre.state().run).toEqual(run);
+      harness.app.actions.dismissNotice();
+      harness.app.actions.openFile(text);
+      expect(harness.state().notice?.key).toBe('file');
+      expect(harness.state().run).toEqual(run);
     }
   });
 
-  test('a scenario file and a run file open', () => {
-    const theatre = freePlay();
-    const { scenario } = theatre.state();
-    theatre.app.actions.play(false);
-    theatre.app.actions.openFile(JSON.stringify({ ...scenario, name: 'my-own' }));
-    theatre.until((state) => state.scenario.name === 'my-own');
-    expect(theatre.state().playing).toBe(true);
-    theatre.app.actions.openFile(
+  test('opens scenario files and run files', () => {
+    const harness = freePlay();
+    const { scenario } = harness.state();
+    harness.app.actions.play(false);
+    harness.app.actions.openFile(JSON.stringify({ ...scenario, name: 'my-own' }));
+    harness.until((state) => state.scenario.name === 'my-own');
+    expect(harness.state().playing).toBe(true);
+    harness.app.actions.openFile(
       JSON.stringify({
         scenario: 'mumbai',
         settings: [],
@@ -309,15 +309,15 @@ describe('links and reloads', () => {
         engineRevision: 1,
       }),
     );
-    theatre.until((state) => state.run.seed === 9);
+    harness.until((state) => state.run.seed === 9);
   });
 
-  test('a reload comes back to the same moment; the opening is not shown twice', () => {
+  test('a reload restores the run, time and language, and skips the opening', () => {
     const before = freePlay();
     crisis(before);
     before.app.actions.setLanguage('hi');
     before.app.stop();
-    const after = openTheatre({ saved: before.saved });
+    const after = openAppHarness({ saved: before.saved });
     after.until((state) => state.slice.time > 0 && state.slice.time === state.playhead);
     expect(after.state()).toMatchObject({ language: 'hi', beat: null });
     expect(after.state().run).toEqual(before.state().run);
@@ -326,43 +326,43 @@ describe('links and reloads', () => {
   });
 });
 
-test('a stroke crosses a cable per mille', () => {
-  const theatre = freePlay();
-  theatre.app.actions.cut(['harbour'], [333.4]);
-  theatre.until((state) => 'harbour' in state.slice.cuts);
-  expect(theatre.state().slice.cuts).toEqual({ harbour: 333 });
+test('a cut’s position along a link is rounded to whole per mille', () => {
+  const harness = freePlay();
+  harness.app.actions.cut(['harbour'], [333.4]);
+  harness.until((state) => 'harbour' in state.slice.cuts);
+  expect(harness.state().slice.cuts).toEqual({ harbour: 333 });
 });
 
-describe('the worker', () => {
-  test('one that falls silent is replaced, and replays to the same moment', () => {
-    const theatre = freePlay();
-    crisis(theatre);
-    const { playhead } = theatre.state();
-    const hash = theatre.app.frame()?.prefixHash;
-    theatre.silence();
-    theatre.app.actions.step(1);
-    for (let i = 0; i < 30; i++) theatre.frame();
-    expect(theatre.workersOpened()).toBe(1);
-    theatre.until(() => theatre.workersOpened() === 2, 3000);
-    expect(theatre.state().notice?.key).toBe('workerReplaced');
-    theatre.app.actions.step(-1);
-    theatre.until(() => theatre.app.frame()?.time === playhead);
-    expect(theatre.app.frame()?.prefixHash).toBe(hash);
+describe('the engine worker', () => {
+  test('is replaced when it stops responding, and the new one replays to the same time', () => {
+    const harness = freePlay();
+    crisis(harness);
+    const { playhead } = harness.state();
+    const hash = harness.app.frame()?.prefixHash;
+    harness.silence();
+    harness.app.actions.step(1);
+    for (let i = 0; i < 30; i++) harness.frame();
+    expect(harness.workersOpened()).toBe(1);
+    harness.until(() => harness.workersOpened() === 2, 3000);
+    expect(harness.state().notice?.key).toBe('workerReplaced');
+    harness.app.actions.step(-1);
+    harness.until(() => harness.app.frame()?.time === playhead);
+    expect(harness.app.frame()?.prefixHash).toBe(hash);
   });
 
-  test('one that breaks is replaced at once; one that keeps breaking is given up', () => {
-    const theatre = freePlay();
-    theatre.breakLine();
-    expect(theatre.workersOpened()).toBe(2);
-    for (let i = 0; i < 3; i++) theatre.breakLine();
-    expect(theatre.state().trouble?.key).toBe('crashed');
+  test('is replaced at once after a crash, but not after four crashes in a row', () => {
+    const harness = freePlay();
+    harness.breakLine();
+    expect(harness.workersOpened()).toBe(2);
+    for (let i = 0; i < 3; i++) harness.breakLine();
+    expect(harness.state().trouble?.key).toBe('crashed');
   });
 });
 
-test('a run that is over takes no hands, and keeps what it has', () => {
-  const theatre = freePlay();
-  const { actions } = theatre.app;
-  // The last moment a run may have.
+test('a run at its time limit refuses interventions and offers to start again', () => {
+  const harness = freePlay();
+  const { actions } = harness.app;
+  // Builds a link to the maximum playable time.
   const link = actions.link({}).fragment;
   const opened = decodeLink(link);
   if (!opened.ok) throw new Error('a bad link');
@@ -370,7 +370,7 @@ test('a run that is over takes no hands, and keeps what it has', () => {
   const last = encodeLink({ ...opened.value, run, playhead: LIMITS.played, prefixHash: null });
   if (!last.ok) throw new Error('too long for a link');
   actions.openLink(last.value);
-  theatre.until(({ playhead, replaying }) => playhead >= LIMITS.played && replaying === null);
+  harness.until(({ playhead, replaying }) => playhead >= LIMITS.played && replaying === null);
   for (const act of [
     () => actions.cut(['harbour']),
     () => actions.pay('asha', 100),
@@ -378,7 +378,7 @@ test('a run that is over takes no hands, and keeps what it has', () => {
   ]) {
     actions.dismissNotice();
     act();
-    expect(theatre.state().notice).toMatchObject({ key: 'finished', action: 'start-again' });
-    expect(theatre.state().run.interventions).toEqual([]);
+    expect(harness.state().notice).toMatchObject({ key: 'finished', action: 'start-again' });
+    expect(harness.state().run.interventions).toEqual([]);
   }
 });

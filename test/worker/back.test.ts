@@ -1,14 +1,14 @@
 // @vitest-environment happy-dom
-/** Steps through the browser's history: none brings back an old moment or drops a link. */
+/** Browser Back and Forward must never rewind the run or drop a link. */
 import { renderHook } from '@testing-library/react';
 import { createElement } from 'react';
 import type { ReactNode } from 'react';
 import { beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import type { Panel } from '../../src/store/state/panels.ts';
-import type { AppPorts } from '../../src/store/page/ports.ts';
+import type { AppPorts } from '../../src/store/app/ports.ts';
 import type { ShellContext } from '../../src/ui/base/context.ts';
 
-/** What the page shows: a run's moment, kept in the address but for the opening. */
+/** Fake page state. `shown` stands for the run and time, which are saved in the URL except during the opening. */
 const page = { shown: '', panel: null as string | null };
 let listeners: ((now: typeof page, before: typeof page) => void)[] = [];
 
@@ -19,10 +19,10 @@ function change(next: Partial<typeof page>): void {
 }
 const OPENING = 'opening';
 
-vi.mock('../../src/store/page/late.ts', () => ({ late: () => ({ now: () => ({}) }) }));
-vi.mock('../../src/store/page/create-app.ts', () => ({
+vi.mock('../../src/store/app/lazy-module.ts', () => ({ late: () => ({ now: () => ({}) }) }));
+vi.mock('../../src/store/app/create-app.ts', () => ({
   createApp: ({ address }: AppPorts) => ({
-    // As the keeper does when another system is chosen.
+    // Called by autosave when another system is chosen.
     turn: () => address.turn?.(),
     store: {
       getState: () => ({ ...page, beat: null }),
@@ -39,17 +39,17 @@ vi.mock('../../src/store/page/create-app.ts', () => ({
   }),
 }));
 
-/** Entries as browsers keep them; the one that is shown is the page's own. */
+/** Fake browser history entries; `at` is the index of the current entry. */
 let entries: { state: unknown; url: string }[] = [];
 let at = 0;
-/** Going back is asked for, and happens later. */
-let asked: number[] = [];
+/** Pending `history.go` calls, which browsers perform asynchronously. */
+let pendingSteps: number[] = [];
 const show = history.replaceState.bind(history);
 const keep = () => {
   entries[at] = { state: history.state, url: location.href };
 };
 
-function tell(before: string): void {
+function dispatchNavigation(before: string): void {
   dispatchEvent(new Event('popstate'));
   if (location.href !== before) dispatchEvent(new Event('hashchange'));
 }
@@ -61,7 +61,7 @@ function go(by: number): void {
   const entry = entries[at];
   if (!entry) throw new Error('the page was left');
   show(entry.state, '', entry.url);
-  tell(before);
+  dispatchNavigation(before);
 }
 
 function push(state: unknown, _: string, url?: string | URL | null): void {
@@ -73,43 +73,43 @@ function push(state: unknown, _: string, url?: string | URL | null): void {
 function follow(fragment: string): void {
   const before = location.href;
   push(null, '', `#${fragment}`);
-  tell(before);
+  dispatchNavigation(before);
 }
 
-function arriveBack(): void {
-  for (let by = asked.shift(); by !== undefined; by = asked.shift()) go(by);
+function flushNavigation(): void {
+  for (let by = pendingSteps.shift(); by !== undefined; by = pendingSteps.shift()) go(by);
 }
 
 let forget: (() => void)[] = [];
 
-/** The page with its scripts, loaded or loaded again. */
+/** Simulates a page load or reload, with fresh modules. */
 async function load() {
   for (const one of forget) one();
   [forget, listeners] = [[], []];
   vi.resetModules();
-  const { createBrowserApp } = await import('../../src/store/page/browser.ts');
+  const { createBrowserApp } = await import('../../src/store/app/browser.ts');
   const { useBack } = await import('../../src/ui/base/panel/use-back.ts');
   const { Shell } = await import('../../src/ui/base/context.ts');
-  const { PanelBefore } = await import('../../src/ui/base/panel/before.ts');
+  const { PanelStackContext } = await import('../../src/ui/base/panel/panel-stack.ts');
   page.panel = null;
   const app = createBrowserApp();
   const shell = { app } as ShellContext;
-  /** The panels that led to the open one. */
+  /** The stack of panels that led to the open panel. */
   let before: readonly Panel[] = [];
   const wrapper = ({ children }: { readonly children: ReactNode }) =>
     createElement(
       Shell,
       { value: shell },
-      createElement(PanelBefore, { value: { before, left: null } }, children),
+      createElement(PanelStackContext, { value: { before, left: null } }, children),
     );
   return {
-    /** The run is at this moment now. */
+    /** Simulates choosing another system. */
     turn: () => (app as unknown as { readonly turn: () => void }).turn(),
     play: (moment: string) => {
       page.shown = moment;
       app.save();
     },
-    /** Opens a panel; returns how a hand closes it. */
+    /** Opens a panel and returns a function that closes it as the user would. */
     open: (panel: Panel = 'more', led: readonly Panel[] = []) => {
       change({ panel });
       before = led;
@@ -123,13 +123,13 @@ async function load() {
 }
 
 beforeEach(() => {
-  [entries, at, asked] = [[], 0, []];
+  [entries, at, pendingSteps] = [[], 0, []];
   show(null, '', '/');
 });
 
 beforeAll(() => {
   vi.spyOn(history, 'pushState').mockImplementation(push);
-  vi.spyOn(history, 'go').mockImplementation((by = 0) => void asked.push(by));
+  vi.spyOn(history, 'go').mockImplementation((by = 0) => void pendingSteps.push(by));
   const listen = window.addEventListener.bind(window);
   vi.spyOn(window, 'addEventListener').mockImplementation((type: string, listener: unknown) => {
     listen(type, listener as EventListener);
@@ -137,7 +137,7 @@ beforeAll(() => {
   });
 });
 
-test('Back closes the panel on top, then the one that led to it; Forward opens them again', async () => {
+test('Back closes nested panels one at a time, and Forward reopens them', async () => {
   const { play, open } = await load();
   play('1');
   open('more');
@@ -151,16 +151,16 @@ test('Back closes the panel on top, then the one that led to it; Forward opens t
   go(1);
   expect(page.panel).toBe('more');
   open('more');
-  arriveBack();
+  flushNavigation();
   go(1);
   expect(page.panel).toBe('keys');
-  // Closed by hand both go, and nothing piles up.
+  // Closing the panel directly pops both history entries.
   open('keys', ['more'])();
-  arriveBack();
+  flushNavigation();
   expect([at, page.panel]).toEqual([0, null]);
 });
 
-test('Back leads from a system to the gallery, over the run as it was left, and Forward on again', async () => {
+test('Back returns from a system to the gallery and the previous run, and Forward returns to the system', async () => {
   const { play, open, turn } = await load();
   play('first');
   const close = open('systems');
@@ -180,15 +180,20 @@ test('Back leads from a system to the gallery, over the run as it was left, and 
   go(-1);
   expect([page.shown, page.panel, location.search]).toEqual(['first-later', null, '']);
   go(2);
-  expect([page.shown, page.panel, location.hash, asked]).toEqual(['second', null, '#second', []]);
+  expect([page.shown, page.panel, location.hash, pendingSteps]).toEqual([
+    'second',
+    null,
+    '#second',
+    [],
+  ]);
 });
 
-test('a page opened over side by side takes one step, and Back leaves the comparison open', async () => {
+test('each panel opened over a comparison is one Back step, and the comparison closes last', async () => {
   const { play, open } = await load();
-  const { enter } = await import('../../src/ui/base/back.ts');
+  const { enterOverlay } = await import('../../src/ui/base/back.ts');
   const close = vi.fn<() => void>();
   play('1');
-  enter('beside', { close });
+  enterOverlay('beside', { close });
   open('learn');
   open('card', ['learn']);
   expect(at).toBe(3);
@@ -196,12 +201,12 @@ test('a page opened over side by side takes one step, and Back leaves the compar
   expect(page.panel).toBe('learn');
   open('learn');
   go(-1);
-  expect([page.panel, close.mock.calls.length, asked]).toEqual([null, 0, []]);
+  expect([page.panel, close.mock.calls.length, pendingSteps]).toEqual([null, 0, []]);
   go(-1);
   expect(close).toHaveBeenCalledOnce();
 });
 
-test('Back closes a panel, and Forward leaves the run where it is', async () => {
+test('Back closes a panel, and neither Back nor Forward rewinds the run', async () => {
   const { play, open } = await load();
   play('1');
   open();
@@ -214,7 +219,7 @@ test('Back closes a panel, and Forward leaves the run where it is', async () => 
   expect(location.hash).toBe('#3');
 });
 
-test('Back after a reload with a panel open leaves the run where it is', async () => {
+test('Back after a reload with a panel open does not rewind the run', async () => {
   const first = await load();
   first.play('1');
   first.open();
@@ -225,18 +230,18 @@ test('Back after a reload with a panel open leaves the run where it is', async (
   expect(location.hash).toBe('#2');
 });
 
-test('the opening that a panel starts goes on', async () => {
+test('closing a panel does not interrupt the opening that it started', async () => {
   const { play, open } = await load();
   play('1');
   const close = open();
   play('2');
   page.shown = OPENING;
   close();
-  arriveBack();
+  flushNavigation();
   expect(page.shown).toBe(OPENING);
 });
 
-test('a link followed while a panel is open opens, and Back leads to the run before it', async () => {
+test('a link followed while a panel is open is loaded, and Back returns to the previous run', async () => {
   const { play, open } = await load();
   play('1');
   open();
@@ -249,38 +254,38 @@ test('a link followed while a panel is open opens, and Back leads to the run bef
   expect(page.shown).toBe('2');
 });
 
-test('a panel opened before the browser has gone back from the last one stays open', async () => {
+test('a panel opened while the previous panel’s Back is still pending stays open', async () => {
   const { play, open } = await load();
   play('1');
   open()();
   const close = open();
-  arriveBack();
+  flushNavigation();
   expect(page.panel).toBe('more');
   close();
-  arriveBack();
+  flushNavigation();
   expect([page.panel, at]).toEqual([null, 0]);
 });
 
-test('what is closed from below another leaves that open, and Back closes the last', async () => {
+test('closing a lower view keeps the upper one open, and Back closes only the topmost', async () => {
   const { play } = await load();
-  const { enter, leave } = await import('../../src/ui/base/back.ts');
+  const { enterOverlay, leaveOverlay } = await import('../../src/ui/base/back.ts');
   const close = { beside: vi.fn<() => void>(), room: vi.fn<() => void>() };
   play('1');
-  enter('beside', { close: close.beside });
-  enter('room', { close: close.room });
-  leave('beside');
-  arriveBack();
+  enterOverlay('beside', { close: close.beside });
+  enterOverlay('room', { close: close.room });
+  leaveOverlay('beside');
+  flushNavigation();
   expect([close.room.mock.calls.length, at]).toEqual([0, 1]);
-  enter('beside', { close: close.beside });
+  enterOverlay('beside', { close: close.beside });
   go(-1);
   expect([close.beside.mock.calls.length, close.room.mock.calls.length]).toEqual([1, 0]);
-  // It brings a comparison of its own.
-  enter('beside', { close: close.beside });
+  // Following a link does not call `close`, because the link restores its own comparison.
+  enterOverlay('beside', { close: close.beside });
   follow('link');
   expect([close.beside.mock.calls.length, close.room.mock.calls.length]).toEqual([1, 0]);
 });
 
-test('the address of an embedded run does not lead to the laboratory', async () => {
+test('saving an embedded run removes the lab parameter from the URL and keeps embed', async () => {
   show(null, '', '/?lab&embed');
   const { play } = await load();
   play('1');

@@ -1,29 +1,29 @@
 /**
- * Workers and locks as a browser has them: a worker lets go of its lock when it ends, whoever ended it, and
- * nothing else says that it is gone. What a worker answers is up to the test.
+ * A fake browser Worker. As in browsers, the only sign of its termination is that its Web Lock is released. The
+ * test scripts its replies.
  */
 import { vi } from 'vitest';
 import { holdLifeline } from '../../src/worker/base/lifeline.ts';
 
-export interface Born {
+export interface FakeWorkerHandle {
   readonly asked: readonly unknown[];
   readonly alive: () => boolean;
   readonly say: (message: unknown) => void;
-  /** As the browser does where memory is short. */
+  /** Terminates the worker, as the browser does under memory pressure. */
   readonly kill: () => void;
 }
 
 export interface Browser {
-  /** Workers, oldest first. */
-  readonly born: readonly Born[];
-  /** Until every lock that is free was given to who waits for it. */
+  /** All workers created, oldest first. */
+  readonly born: readonly FakeWorkerHandle[];
+  /** Waits until every released lock has been granted to its next waiter. */
   readonly settle: () => Promise<void>;
 }
 
-/** In place of the browser's own until `vi.unstubAllGlobals`. */
+/** Stubs Worker and navigator.locks until `vi.unstubAllGlobals` is called. */
 export function openBrowser(): Browser {
-  const born: Born[] = [];
-  /** By name: who holds the lock, and behind him who waits. */
+  const born: FakeWorkerHandle[] = [];
+  /** Lock queues by name: the holder first, then the waiters. */
   const queues = new Map<string, (() => unknown)[]>();
   const request = (name: string, hold: () => unknown): Promise<never> => {
     const queue = queues.get(name) ?? [];

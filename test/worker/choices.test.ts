@@ -6,7 +6,7 @@ import { BUILT_IN_SYSTEMS } from '../../src/engine/internal.ts';
 import type { SystemRecord } from '../../src/engine/internal.ts';
 import { changesTo, choicesInView, optionInForce, slidersOf } from '../../src/store/run/choices.ts';
 import type { Chosen, Control } from '../../src/store/run/choices.ts';
-import { lookedAt, lookingAt } from '../../src/store/run/looked.ts';
+import { focusOf, withFocus } from '../../src/store/run/focus.ts';
 import { tuned } from '../../src/store/run/tuning.ts';
 
 type View = SystemRecord['scenario']['shown'];
@@ -29,9 +29,9 @@ const runOf = (
 function stateOf(run: Run, view?: View) {
   const resolved = resolveScenario(run);
   if (!resolved.ok) throw new Error(JSON.stringify(resolved.problem));
-  const scenario = lookingAt(resolved.value, view);
+  const scenario = withFocus(resolved.value, view);
   const slice = { switched: null } as Chosen['slice'];
-  return { run, parked: [], scenario, mode: lookedAt(scenario).settings.mode, slice };
+  return { run, parked: [], scenario, mode: focusOf(scenario).settings.mode, slice };
 }
 
 const controlsOf = (record: SystemRecord, run: Run, view?: View): Control[] => [
@@ -91,7 +91,7 @@ it('shows no step where the settings are none of them', () => {
 it.each(BUILT_IN_SYSTEMS.map((record) => [record.scenario.name, record] as const))(
   'in %s each option can be chosen after any other, and leaves the other controls alone',
   (_, record) => {
-    for (const { service, key } of record.views ?? [lookedAt(record.scenario)]) {
+    for (const { service, key } of record.views ?? [focusOf(record.scenario)]) {
       const view = { service, key };
       let run = runOf(record, {});
       const controls = controlsOf(record, run, view);

@@ -1,12 +1,12 @@
-/** A worker that the page closes is not a dead one, though both let go of their lock; a killed one is. */
+/** Closed and killed workers both release their lock, but only a killed one counts as a failure. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { createHunt } from '../../src/store/jobs/hunting.ts';
+import { createBugSearch } from '../../src/store/jobs/bug-search.ts';
 import { createLaboratory } from '../../src/store/jobs/laboratory.ts';
-import { weaveOf } from '../../src/store/jobs/weaving.ts';
-import { openTrial } from '../../src/worker/trial/client.ts';
+import { diagramStoreOf } from '../../src/store/jobs/diagram-store.ts';
+import { openTrial } from '../../src/worker/batch/client.ts';
 import { openBrowser } from './browser.ts';
 import type { Browser } from './browser.ts';
-import { openTheatre } from './theatre.ts';
+import { openAppHarness } from './app-harness.ts';
 
 let browser: Browser;
 beforeEach(() => {
@@ -18,8 +18,8 @@ afterEach(() => {
 
 const alive = (): readonly boolean[] => browser.born.map((worker) => worker.alive());
 
-test('a hunt that is stopped, or over, did not break; one whose worker is killed did', async () => {
-  const hunt = createHunt(openTheatre().app, openTrial);
+test('a bug search reports a failure if its worker is killed, but not if it is stopped or finishes', async () => {
+  const hunt = createBugSearch(openAppHarness().app, openTrial);
   const telling = { coming: () => '', now: () => '' };
   const failed = () => hunt.store.getState().failed;
   const begin = async (): Promise<void> => {
@@ -44,7 +44,7 @@ test('a hunt that is stopped, or over, did not break; one whose worker is killed
   expect(alive()).toEqual([false, false, false]);
 });
 
-test('an experiment outlives the one before it, and its end is none of its worker’s', async () => {
+test('an experiment reports a failure only if its own worker is killed', async () => {
   const { store, measure } = createLaboratory(openTrial);
   const now = () => ({ now: store.getState().now, broke: store.getState().broke });
   measure('levels');
@@ -65,9 +65,9 @@ test('an experiment outlives the one before it, and its end is none of its worke
   expect(now()).toEqual({ now: null, broke: true });
 });
 
-test('a picture that is closed leaves no weaver behind; a killed one is replaced once', async () => {
-  const weave = weaveOf(openTheatre().app);
-  const close = weave.open();
+test('a killed diagram worker is replaced once, and closing the diagram leaves no worker running', async () => {
+  const diagram = diagramStoreOf(openAppHarness().app);
+  const close = diagram.open();
   await browser.settle();
   browser.born[0]?.kill();
   await browser.settle();

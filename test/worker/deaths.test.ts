@@ -1,39 +1,39 @@
 /**
- * Workers that are killed or fall silent, at any moment: the run, its moment, its hash and its other
- * futures come back, and so does what a hand was just doing. One that keeps dying is given up.
+ * Recovery from workers that are killed or stop responding: the run, time, hash, branches and pending
+ * interventions are restored. The app gives up on a worker that keeps dying.
  */
 import * as fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Simulation } from '../../src/engine/index.ts';
-import type { Hand } from '../../src/worker/run/messages.ts';
+import type { UntimedIntervention } from '../../src/worker/run/messages.ts';
 import { ms } from '../engine/runs.ts';
-import { openTheatre } from './theatre.ts';
-import type { Theatre, TheatreOptions } from './theatre.ts';
+import { openAppHarness } from './app-harness.ts';
+import type { AppHarness, AppHarnessOptions } from './app-harness.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
 const RUNS = process.env['PROVE'] ? 200 : 8;
 const HOST = 'bkc';
 
-function freePlay(options: TheatreOptions = {}): Theatre {
-  const theatre = openTheatre(options);
-  theatre.app.actions.skipOpening();
-  theatre.until((state) => state.playhead > ms(1100));
-  return theatre;
+function freePlay(options: AppHarnessOptions = {}): AppHarness {
+  const harness = openAppHarness(options);
+  harness.app.actions.skipOpening();
+  harness.until((state) => state.playhead > ms(1100));
+  return harness;
 }
 
-/** Until everything that waits has been dealt with. */
-function rest(theatre: Theatre): void {
-  theatre.app.actions.play(false);
+/** Pauses and runs frames until all pending work is done. */
+function rest(harness: AppHarness): void {
+  harness.app.actions.play(false);
   for (let quiet = 0; quiet < 10; quiet++) {
-    theatre.until((state) => state.replaying === null && theatre.app.frame() !== null);
-    for (let i = 0; i < 20; i++) theatre.frame();
+    harness.until((state) => state.replaying === null && harness.app.frame() !== null);
+    for (let i = 0; i < 20; i++) harness.frame();
   }
 }
 
-/** Each changes something if all before it were done. */
-const HANDS: readonly Hand[] = [
+/** A cycle of interventions; each has an effect if the previous ones were applied. */
+const INTERVENTIONS: readonly UntimedIntervention[] = [
   { kind: 'pause', host: HOST },
   { kind: 'cut', fibres: ['harbour'] },
   { kind: 'resume', host: HOST },
@@ -41,44 +41,44 @@ const HANDS: readonly Hand[] = [
 ];
 
 const death = fc.record({
-  /** Frames between a hand and the death, and from there to the next hand. */
+  /** Frames from the intervention to the worker's death. `next` is the frames before the intervention. */
   after: fc.integer({ min: 0, max: 12 }),
   next: fc.integer({ min: 0, max: 40 }),
   silent: fc.boolean(),
   acts: fc.boolean(),
 });
 
-test('killed or silent at any moment: run, moment, hash and futures come back, no hand is lost', () => {
+test('run, time, hash, branches and interventions survive workers dying or hanging at random times', () => {
   const property = fc.property(fc.array(death, { minLength: 1, maxLength: 6 }), (deaths) => {
-    const theatre = freePlay();
-    const { app, state } = theatre;
-    // Another future: it was left when a hand acted in the past.
+    const harness = freePlay();
+    const { app, state } = harness;
+    // Creates a branch by intervening in the past.
     app.actions.hand({ kind: 'crash', host: 'worli' });
-    rest(theatre);
+    rest(harness);
     app.actions.look(ms(1050));
-    rest(theatre);
+    rest(harness);
     app.actions.hand({ kind: 'skew', host: HOST, offset: ms(40) });
-    rest(theatre);
+    rest(harness);
     const { branches } = state();
     expect(branches).toHaveLength(1);
 
     const done = ['skew'];
     for (const { after, next, silent, acts } of deaths) {
       app.actions.play(true);
-      for (let i = 0; i < next; i++) theatre.frame();
-      const hand = HANDS[(done.length - 1) % HANDS.length]!;
+      for (let i = 0; i < next; i++) harness.frame();
+      const intervention = INTERVENTIONS[(done.length - 1) % INTERVENTIONS.length]!;
       if (acts) {
-        app.actions.hand(hand);
-        done.push(hand.kind);
+        app.actions.hand(intervention);
+        done.push(intervention.kind);
       }
-      for (let i = 0; i < after; i++) theatre.frame();
+      for (let i = 0; i < after; i++) harness.frame();
       const before = state().playhead;
-      if (silent) theatre.silence();
-      else theatre.breakLine();
-      theatre.frame();
+      if (silent) harness.silence();
+      else harness.breakLine();
+      harness.frame();
       expect(state().playhead).toBeGreaterThanOrEqual(before);
     }
-    rest(theatre);
+    rest(harness);
     const { run, playhead, slice, trouble } = state();
     expect(trouble).toBeNull();
     expect(state().branches).toEqual(branches);
@@ -90,30 +90,30 @@ test('killed or silent at any moment: run, moment, hash and futures come back, n
   fc.assert(property, { numRuns: RUNS, seed: 6 });
 });
 
-test('the way back of a long run is told, and the moment on screen stays', () => {
-  // Whoever looks at the clock takes time: some model milliseconds a frame.
-  const theatre = freePlay({ lookMs: 1, mailsPerFrame: 4 });
-  theatre.app.actions.look(ms(30_000));
-  theatre.until((state) => state.slice.time === ms(30_000));
-  // Its understudy first: nobody else knows the run.
-  theatre.breakLine();
-  theatre.breakLine();
-  theatre.until((state) => state.replaying === 'slow' && state.reached > 0);
-  const { reached, playhead, slice } = theatre.state();
+test('recovering a long run reports replay progress and keeps the current time on screen', () => {
+  // Each clock read costs 1 ms, so the replay advances only a little per frame.
+  const harness = freePlay({ lookMs: 1, mailsPerFrame: 4 });
+  harness.app.actions.look(ms(30_000));
+  harness.until((state) => state.slice.time === ms(30_000));
+  // Kills the standby first, so that recovery needs a full replay.
+  harness.breakLine();
+  harness.breakLine();
+  harness.until((state) => state.replaying === 'slow' && state.reached > 0);
+  const { reached, playhead, slice } = harness.state();
   expect({ playhead, shown: slice.time }).toEqual({ playhead: ms(30_000), shown: ms(30_000) });
-  theatre.until((state) => state.reached > reached);
-  theatre.until((state) => state.replaying === null);
-  expect(theatre.state().playhead).toBe(ms(30_000));
+  harness.until((state) => state.reached > reached);
+  harness.until((state) => state.replaying === null);
+  expect(harness.state().playhead).toBe(ms(30_000));
 });
 
-test('a long run has an understudy: it takes over where another would begin at 0', () => {
-  const theatre = freePlay({ lookMs: 0.5, mailsPerFrame: 10 });
-  const { app, state, until } = theatre;
-  /** Screen time until the same moment is there again. */
+test('a long run has a standby worker that takes over without replaying from the start', () => {
+  const harness = freePlay({ lookMs: 0.5, mailsPerFrame: 10 });
+  const { app, state, until } = harness;
+  /** Kills the active worker and returns the wall time until the same frame is back. */
   const killed = (): number => {
     const { run, playhead, branches, slice } = state();
     const shown = app.frame();
-    theatre.breakOldest();
+    harness.breakOldest();
     expect(state().notice?.key).toBe('workerReplaced');
     const took = until(() => app.frame() !== shown);
     expect(app.frame()?.prefixHash).toBe(shown?.prefixHash);
@@ -123,21 +123,21 @@ test('a long run has an understudy: it takes over where another would begin at 0
   };
   app.actions.look(ms(60_000));
   const way = until(({ slice }) => slice.time === ms(60_000));
-  // Both went there side by side.
-  expect(theatre.workersOpened()).toBe(2);
+  // The worker and its standby both simulated to 60 s.
+  expect(harness.workersOpened()).toBe(2);
   expect(killed()).toBeLessThan(way / 20);
 
-  // The next one goes the whole way, and hears of hands; should it die, there is one more.
-  until(() => theatre.workersOpened() === 3);
-  theatre.breakLine();
-  until(() => theatre.workersOpened() === 4);
-  for (let shown = 0; shown < way; shown += 16) theatre.frame();
+  // A new standby replays the run and receives interventions. If it dies, it is replaced too.
+  until(() => harness.workersOpened() === 3);
+  harness.breakLine();
+  until(() => harness.workersOpened() === 4);
+  for (let shown = 0; shown < way; shown += 16) harness.frame();
   app.actions.hand({ kind: 'crash', host: HOST });
-  rest(theatre);
+  rest(harness);
   expect(killed()).toBeLessThan(way / 20);
 });
 
-/** A simulation that kills its worker on the way to `end`. */
+/** Wraps a simulation so that running to `end` or beyond calls `kill`. */
 function deadly(simulation: Simulation, end: number, kill: () => void): Simulation {
   return new Proxy(simulation, {
     get: (_, name) => {
@@ -154,47 +154,50 @@ function deadly(simulation: Simulation, end: number, kill: () => void): Simulati
   });
 }
 
-describe('a worker that dies', () => {
-  /** What its workers die of is on the way to 12 s; `begin` is called first. */
-  const expectGivenUp = (options: TheatreOptions, begin: (theatre: Theatre) => void): void => {
+describe('a dying worker', () => {
+  /** Asserts that the app gives up after four workers die at 12 s. `begin` runs first. */
+  const expectGivenUp = (
+    options: AppHarnessOptions,
+    begin: (harness: AppHarness) => void,
+  ): void => {
     let dead = false;
     const kill = (): void => {
       dead = true;
     };
-    const theatre = openTheatre({
+    const harness = openAppHarness({
       ...options,
       createSimulation: (run) => deadly(createSimulation(run), ms(12_000), kill),
     });
-    theatre.app.actions.skipOpening();
-    begin(theatre);
+    harness.app.actions.skipOpening();
+    begin(harness);
     let deaths = 0;
-    for (let i = 0; i < 10_000 && theatre.state().trouble === null; i++) {
-      theatre.frame();
+    for (let i = 0; i < 10_000 && harness.state().trouble === null; i++) {
+      harness.frame();
       if (!dead) continue;
       dead = false;
       deaths++;
-      theatre.breakOldest();
+      harness.breakOldest();
     }
-    expect(theatre.state().trouble?.key).toBe('crashed');
+    expect(harness.state().trouble?.key).toBe('crashed');
     expect(deaths).toBe(4);
   };
 
-  test('again and again on the same way is given up', () => {
+  test('is given up on if it keeps dying at the same simulated time', () => {
     expectGivenUp({}, () => undefined);
   });
 
-  test('again and again after a way of many seconds, and one more frame, is given up', () => {
+  test('is given up on if it keeps dying shortly after a long replay', () => {
     const slow = { lookMs: 1, mailsPerFrame: 1 };
     expectGivenUp(slow, ({ app }) => app.actions.look(ms(11_900)));
   });
 
-  test('after it has done its work is replaced each time', () => {
-    const theatre = freePlay();
+  test('is always replaced if it made progress before dying', () => {
+    const harness = freePlay();
     for (let i = 0; i < 20; i++) {
-      for (let frames = 0; frames < 30; frames++) theatre.frame();
-      theatre.breakLine();
+      for (let frames = 0; frames < 30; frames++) harness.frame();
+      harness.breakLine();
     }
-    expect(theatre.state().trouble).toBeNull();
-    expect(theatre.workersOpened()).toBe(21);
+    expect(harness.state().trouble).toBeNull();
+    expect(harness.workersOpened()).toBe(21);
   });
 });

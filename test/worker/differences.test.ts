@@ -1,18 +1,18 @@
-/** What differs between two runs, against the two histories; and forks that change nothing. */
+/** Checks the diff of two runs against a brute-force comparison of their histories. */
 import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { createSimulation, operationId } from '../../src/engine/index.ts';
 import type { OperationRecord, Run } from '../../src/engine/index.ts';
-import { differences, differing } from '../../src/worker/run/differences.ts';
-import type { Fate, Told } from '../../src/worker/run/differences.ts';
+import { differences, differingOperations } from '../../src/worker/run/differences.ts';
+import type { ComparedOutcome, HistoryPrefix } from '../../src/worker/run/differences.ts';
 import { RunHost } from '../../src/worker/run/run-host.ts';
 import { ISLAND, runOf, simulated } from '../engine/runs.ts';
-import { HANDS, runWith, tapeOf } from './hands.ts';
+import { OPENING_INTERVENTIONS, runWith, checkpointAt } from './opening-run.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
-/** What came of an operation in one history, found by looking at every record. */
-function fateIn({ operations, lost }: Told, of: OperationRecord): Fate {
+/** An operation's outcome in a history, found by linear search. */
+function fateIn({ operations, lost }: HistoryPrefix, of: OperationRecord): ComparedOutcome {
   for (const one of operations) {
     const asked =
       one.client === of.client &&
@@ -24,8 +24,8 @@ function fateIn({ operations, lost }: Told, of: OperationRecord): Fate {
   return 'absent';
 }
 
-/** Every operation of either history whose fates differ, each once, as "client time here there". */
-function bruteForce(here: Told, there: Told): string[] {
+/** Lists each operation whose outcome differs, formatted as "client time here there". */
+function bruteForce(here: HistoryPrefix, there: HistoryPrefix): string[] {
   const all = [...here.operations, ...there.operations].map(
     (one) => `${one.client} ${one.invokedAt} ${fateIn(here, one)} ${fateIn(there, one)}`,
   );
@@ -37,15 +37,15 @@ function bruteForce(here: Told, there: Told): string[] {
     .toSorted();
 }
 
-const found = (here: Told, there: Told): string[] =>
-  differing(here, there)
+const found = (here: HistoryPrefix, there: HistoryPrefix): string[] =>
+  differingOperations(here, there)
     .map(({ here: a, there: b, fates }) => {
       const { client, invokedAt } = (a ?? b)!;
       return `${client} ${invokedAt} ${fates.join(' ')}`;
     })
     .toSorted();
 
-/** Clients who ask at some instants, other numbers of them on each side, so that ordinals shift. */
+/** A random request. The two histories get different requests, so their operation ids do not align. */
 const asked = fc.record({
   client: fc.integer({ min: 0, max: 2 }),
   at: fc.integer({ min: 1, max: 6 }),
@@ -54,9 +54,9 @@ const asked = fc.record({
   isLost: fc.boolean(),
 });
 
-const told = fc
+const historyArbitrary = fc
   .uniqueArray(asked, { selector: ({ client, at }) => `${client} ${at}` })
-  .map((all): Told => {
+  .map((all): HistoryPrefix => {
     const lost = new Set<number>();
     const operations = all
       .toSorted((a, b) => a.at - b.at)
@@ -87,7 +87,7 @@ const told = fc
 
 test('a diff lists exactly the operations whose outcomes differ', () => {
   fc.assert(
-    fc.property(told, told, (here, there) => {
+    fc.property(historyArbitrary, historyArbitrary, (here, there) => {
       expect(found(here, there)).toEqual(bruteForce(here, there));
       expect(found(here, here)).toEqual([]);
     }),
@@ -95,7 +95,7 @@ test('a diff lists exactly the operations whose outcomes differ', () => {
   );
 });
 
-test('of real runs, too: a cable repaired 200 ms earlier, among a crowd', () => {
+test('the diff of two real runs with repairs 200 ms apart matches a brute-force comparison', () => {
   const crowd: Run = runOf({ scenario: 'mumbai-island-cut', mode: 'ap' });
   const healed = (at: number): Run => ({
     ...crowd,
@@ -105,7 +105,7 @@ test('of real runs, too: a cable repaired 200 ms earlier, among a crowd', () => 
     simulated(healed(12_000_000), 14_000_000),
     simulated(healed(11_800_000), 14_000_000),
   ];
-  const sides = [late, early].map((simulation): Told => ({
+  const sides = [late, early].map((simulation): HistoryPrefix => ({
     operations: simulation.history,
     lost: new Set(simulation.measures().lostWrites.map(({ version }) => version)),
   }));
@@ -121,9 +121,9 @@ test('of real runs, too: a cable repaired 200 ms earlier, among a crowd', () => 
   ).toEqual(bruteForce(sides[0]!, sides[1]!));
 });
 
-test('a fork that changes nothing equals the original at 50 random moments', () => {
+test('a branch without changes equals the original run at 50 random times', () => {
   const run = runWith('ap');
-  const host = new RunHost(tapeOf(run, 4_500_000), { createSimulation, wallMs: () => 0 });
+  const host = new RunHost(checkpointAt(run, 4_500_000), { createSimulation, wallMs: () => 0 });
   host.approach(4_500_000, Infinity);
   const moments = fc.sample(fc.tuple(fc.integer({ min: 1, max: 4_000_000 }), fc.nat(500_000)), {
     numRuns: 50,
@@ -136,5 +136,5 @@ test('a fork that changes nothing equals the original at 50 random moments', () 
     expect(fork.prefixHash()).toBe(straight.prefixHash());
     expect(differences(fork, straight).operations).toEqual([]);
   }
-  expect(HANDS.length).toBeGreaterThan(0);
+  expect(OPENING_INTERVENTIONS.length).toBeGreaterThan(0);
 });

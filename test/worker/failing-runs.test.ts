@@ -1,14 +1,14 @@
-/** A run whose simulation throws, and a worker that keeps dying: one message, never a dead page. */
+/** A simulation that throws must produce one notice and leave the page usable. */
 import { describe, expect, test, vi } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Intervention, Run, Simulation } from '../../src/engine/index.ts';
 import { ISLAND, ms, runOf } from '../ui/runs.ts';
-import { openTheatre } from './theatre.ts';
-import type { Theatre } from './theatre.ts';
+import { openAppHarness } from './app-harness.ts';
+import type { AppHarness } from './app-harness.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
-/** The real simulation until it is to go beyond `end`; a payment of 13 poisons what follows it. */
+/** Wraps a simulation so that it throws at `end`, or 500 ms after a payment of ₹13. */
 function failing(simulation: Simulation, end: number, poisonedAt = Infinity): Simulation {
   let poison = poisonedAt;
   const own: Partial<Simulation> = {
@@ -33,7 +33,7 @@ function failing(simulation: Simulation, end: number, poisonedAt = Infinity): Si
 
 const BROKEN_SEED = 1313;
 
-/** Runs of one seed break at `end`; 0 = they cannot even be made. */
+/** An engine whose runs with BROKEN_SEED throw at `end`, or on creation if `end` is 0. */
 function engineThatBreaks(end: number): typeof createSimulation {
   return (run) => {
     const broken = run.seed === BROKEN_SEED;
@@ -42,99 +42,102 @@ function engineThatBreaks(end: number): typeof createSimulation {
   };
 }
 
-/** In free play, with one cut made. */
-function freePlay(create: typeof createSimulation): Theatre {
-  const theatre = openTheatre({ createSimulation: create });
-  const { actions } = theatre.app;
+/** Opens free play and partitions South Mumbai. */
+function freePlay(create: typeof createSimulation): AppHarness {
+  const harness = openAppHarness({ createSimulation: create });
+  const { actions } = harness.app;
   actions.skipOpening();
-  theatre.until((state) => state.playhead > ms(1100));
+  harness.until((state) => state.playhead > ms(1100));
   actions.cut(ISLAND);
-  theatre.until((state) => state.slice.groups.length === 2);
-  return theatre;
+  harness.until((state) => state.slice.groups.length === 2);
+  return harness;
 }
 
-function settled(theatre: Theatre): void {
-  for (let i = 0; i < 600; i++) theatre.frame();
+function settled(harness: AppHarness): void {
+  for (let i = 0; i < 600; i++) harness.frame();
 }
 
 const broken: Run = runOf({ seed: BROKEN_SEED });
 
 describe('a run whose simulation throws', () => {
-  test.each([0, ms(3000), ms(7000)])('at %i: the run before it is back, and says so', (end) => {
-    const theatre = freePlay(engineThatBreaks(end));
-    const { run } = theatre.state();
-    theatre.app.actions.openFile(JSON.stringify(broken));
-    theatre.app.actions.play(true);
-    settled(theatre);
-    expect(theatre.state()).toMatchObject({ trouble: null, notice: { key: 'runFailed' } });
-    expect(theatre.state().run).toEqual(run);
-    expect(theatre.state().slice.groups.length).toBe(2);
-    expect(theatre.workersOpened()).toBe(1);
-    // It goes on where it stood.
-    const { playhead } = theatre.state();
-    theatre.app.actions.play(true);
-    theatre.until((state) => state.playhead > playhead + ms(200));
+  test.each([0, ms(3000), ms(7000)])(
+    'at %i µs is replaced by the previous run, with a notice',
+    (end) => {
+      const harness = freePlay(engineThatBreaks(end));
+      const { run } = harness.state();
+      harness.app.actions.openFile(JSON.stringify(broken));
+      harness.app.actions.play(true);
+      settled(harness);
+      expect(harness.state()).toMatchObject({ trouble: null, notice: { key: 'runFailed' } });
+      expect(harness.state().run).toEqual(run);
+      expect(harness.state().slice.groups.length).toBe(2);
+      expect(harness.workersOpened()).toBe(1);
+      // The restored run resumes from its playhead.
+      const { playhead } = harness.state();
+      harness.app.actions.play(true);
+      harness.until((state) => state.playhead > playhead + ms(200));
+    },
+  );
+
+  test('after an intervention is rolled back to before that intervention', () => {
+    const harness = freePlay(engineThatBreaks(Infinity));
+    const { run } = harness.state();
+    harness.app.actions.pay('ravi', 13);
+    settled(harness);
+    expect(harness.state()).toMatchObject({ trouble: null, notice: { key: 'runFailed' } });
+    expect(harness.state().run).toEqual(run);
   });
 
-  test('after a hand: the run as it was before that hand', () => {
-    const theatre = freePlay(engineThatBreaks(Infinity));
-    const { run } = theatre.state();
-    theatre.app.actions.pay('ravi', 13);
-    settled(theatre);
-    expect(theatre.state()).toMatchObject({ trouble: null, notice: { key: 'runFailed' } });
-    expect(theatre.state().run).toEqual(run);
-  });
-
-  test('from an address, with nothing before it: a fresh one', () => {
-    const sender = openTheatre();
+  test('when opened from a URL is replaced by a fresh run', () => {
+    const sender = openAppHarness();
     sender.app.actions.openFile(JSON.stringify(broken));
     sender.until((state) => state.run.seed === BROKEN_SEED);
     const fragment = sender.app.actions.link({}).fragment;
-    const theatre = openTheatre({ fragment, createSimulation: engineThatBreaks(ms(2000)) });
-    settled(theatre);
-    expect(theatre.state()).toMatchObject({ trouble: null, notice: { key: 'runFailedFresh' } });
-    expect(theatre.state().run.seed).not.toBe(BROKEN_SEED);
+    const harness = openAppHarness({ fragment, createSimulation: engineThatBreaks(ms(2000)) });
+    settled(harness);
+    expect(harness.state()).toMatchObject({ trouble: null, notice: { key: 'runFailedFresh' } });
+    expect(harness.state().run.seed).not.toBe(BROKEN_SEED);
   });
 
-  test('and so does every other: that is said once, and nothing is tried for ever', () => {
-    const theatre = openTheatre({
+  test('reports a crash and stops retrying if the fallback runs throw too', () => {
+    const harness = openAppHarness({
       createSimulation: () => {
         throw new Error('cannot be made');
       },
     });
-    settled(theatre);
-    expect(theatre.state().trouble?.key).toBe('crashed');
-    expect(theatre.workersOpened()).toBe(1);
+    settled(harness);
+    expect(harness.state().trouble?.key).toBe('crashed');
+    expect(harness.workersOpened()).toBe(1);
   });
 });
 
-describe('a run that needs what the worker has to fetch', () => {
+describe('a run that needs the lazy-loaded engine', () => {
   const down = (): Promise<never> => Promise.reject(new Error('the line is down'));
   const strange: Run = runOf({ settings: [{ path: 'crowd.size', value: 3 }] });
 
-  /** As \`settled\`, and what was fetched has come or failed in between. */
-  const fetched = async (theatre: Theatre): Promise<void> => {
-    theatre.frame();
+  /** Like `settled`, but first lets the pending import resolve or reject. */
+  const fetched = async (harness: AppHarness): Promise<void> => {
+    harness.frame();
     await new Promise((done) => setTimeout(done));
-    settled(theatre);
+    settled(harness);
   };
 
-  test('and cannot: the line is to blame, the run before is back, and trying again may help', async () => {
+  test('reports a failed download, restores the previous run and succeeds on retry', async () => {
     let fetch: () => Promise<typeof createSimulation> = down;
-    const theatre = openTheatre({ fetchJudged: () => fetch() });
-    theatre.app.actions.skipOpening();
-    theatre.until((state) => state.playhead > ms(1100));
-    const { run } = theatre.state();
-    theatre.app.actions.openFile(JSON.stringify(strange));
-    await fetched(theatre);
-    expect(theatre.state()).toMatchObject({ trouble: null, notice: { key: 'notFetched' } });
-    expect(theatre.state().run).toEqual(run);
-    expect(theatre.workersOpened()).toBe(1);
+    const harness = openAppHarness({ fetchJudged: () => fetch() });
+    harness.app.actions.skipOpening();
+    harness.until((state) => state.playhead > ms(1100));
+    const { run } = harness.state();
+    harness.app.actions.openFile(JSON.stringify(strange));
+    await fetched(harness);
+    expect(harness.state()).toMatchObject({ trouble: null, notice: { key: 'notFetched' } });
+    expect(harness.state().run).toEqual(run);
+    expect(harness.workersOpened()).toBe(1);
 
     fetch = () => Promise.resolve(createSimulation);
-    theatre.app.actions.openFile(JSON.stringify(strange));
-    await fetched(theatre);
-    expect(theatre.state()).toMatchObject({ trouble: null, run: strange });
-    expect(theatre.state().notice?.key).not.toBe('notFetched');
+    harness.app.actions.openFile(JSON.stringify(strange));
+    await fetched(harness);
+    expect(harness.state()).toMatchObject({ trouble: null, run: strange });
+    expect(harness.state().notice?.key).not.toBe('notFetched');
   });
 });

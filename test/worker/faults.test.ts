@@ -1,8 +1,8 @@
-/** Every hand through the host of a run: shown in slices and frames, undone, redone, seeked over. */
+/** Each kind of fault through RunHost: summaries, frames, undo, redo and seeking. */
 import { expect, test, vi } from 'vitest';
 import { createSimulation, ENGINE_REVISION } from '../../src/engine/index.ts';
 import { decodeFrame } from '../../src/worker/run/frame.ts';
-import type { Hand } from '../../src/worker/run/messages.ts';
+import type { UntimedIntervention } from '../../src/worker/run/messages.ts';
 import { RunHost } from '../../src/worker/run/run-host.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
@@ -10,7 +10,7 @@ vi.setConfig({ testTimeout: 120_000 });
 const SECOND = 1_000_000;
 const NONE = { blocked: [], held: [], fibres: {}, hosts: {}, moved: {} };
 
-const HANDS: readonly Hand[] = [
+const FAULTS: readonly UntimedIntervention[] = [
   { kind: 'block', pairs: [['bkc', 'worli']] },
   { kind: 'hold', pairs: [['vashi', 'bkc']] },
   { kind: 'pause', host: 'andheri' },
@@ -33,38 +33,41 @@ function hosted(): RunHost {
     engineRevision: ENGINE_REVISION,
   };
   const tape = { run, playhead: 0, frontier: 0, branches: [], undone: [] };
-  // Every look at the clock is a second later, so that no slice is held back for being too soon.
+  // The clock advances 1 s per read, so summaries are never throttled.
   return new RunHost(tape, { createSimulation, wallMs: () => (ms += 1000) });
 }
 
 const hashAt = (host: RunHost, time: number): number =>
   decodeFrame(host.frame(time, Infinity).block).prefixHash;
 
-test.each(HANDS)('%o is shown, refused a second time, undone and redone', (hand) => {
-  const host = hosted();
-  const calm = hashAt(host, 4 * SECOND);
-  host.frame(SECOND, Infinity);
-  expect(host.act(SECOND, hand).refusal).toBeNull();
-  const { slice } = host.frame(SECOND + 200_000, Infinity);
-  expect(slice!.faults).not.toEqual(NONE);
-  const again = hand.kind === 'storm' ? { ...hand, duration: SECOND } : hand;
-  expect(host.act(SECOND + 200_000, again).refusal).toEqual({ kind: 'changes-nothing' });
-  const after = hashAt(host, 4 * SECOND);
-  expect(after).not.toBe(calm);
-  host.undo(4 * SECOND);
-  expect(hashAt(host, 4 * SECOND)).toBe(calm);
-  host.redo(4 * SECOND);
-  expect(hashAt(host, 4 * SECOND)).toBe(after);
-  host.frame(500_000, Infinity);
-  expect(hashAt(host, 4 * SECOND)).toBe(after);
-});
+test.each(FAULTS)(
+  'the fault %o appears in the summary, is refused if repeated, and can be undone and redone',
+  (fault) => {
+    const host = hosted();
+    const calm = hashAt(host, 4 * SECOND);
+    host.frame(SECOND, Infinity);
+    expect(host.act(SECOND, fault).refusal).toBeNull();
+    const { slice } = host.frame(SECOND + 200_000, Infinity);
+    expect(slice!.faults).not.toEqual(NONE);
+    const again = fault.kind === 'storm' ? { ...fault, duration: SECOND } : fault;
+    expect(host.act(SECOND + 200_000, again).refusal).toEqual({ kind: 'changes-nothing' });
+    const after = hashAt(host, 4 * SECOND);
+    expect(after).not.toBe(calm);
+    host.undo(4 * SECOND);
+    expect(hashAt(host, 4 * SECOND)).toBe(calm);
+    host.redo(4 * SECOND);
+    expect(hashAt(host, 4 * SECOND)).toBe(after);
+    host.frame(500_000, Infinity);
+    expect(hashAt(host, 4 * SECOND)).toBe(after);
+  },
+);
 
-test('all of them together, in one slice and one frame', () => {
+test('the summary and frame report all kinds of fault at once', () => {
   const host = hosted();
-  for (const [i, hand] of HANDS.entries()) {
+  for (const [i, fault] of FAULTS.entries()) {
     const at = SECOND + i * 10_000;
     host.frame(at, Infinity);
-    expect(host.act(at, hand).refusal, hand.kind).toBeNull();
+    expect(host.act(at, fault).refusal, fault.kind).toBeNull();
   }
   const { block, slice } = host.frame(2 * SECOND, Infinity);
   expect(decodeFrame(block).replicas.map(({ up, paused }) => [up, paused])).toEqual([

@@ -1,33 +1,33 @@
-/** The feed and the inspector at the worker: exact at any moment, bounded, and silent while closed. */
+/** The worker's event log and inspector data: exact at any time, bounded, and not sent while closed. */
 import * as fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
-import { CHRONICLE_LINES } from '../../src/engine/chronicle/chronicle.ts';
+import { EVENT_LOG_LINES } from '../../src/engine/event-log/event-log.ts';
 import { createSimulation } from '../../src/engine/index.ts';
-import type { DynamoInside, ChronicleLine, Intervention, Run } from '../../src/engine/index.ts';
-import { FeedReceiver, FeedSender } from '../../src/worker/run/feed-news.ts';
+import type { DynamoInspection, LogEvent, Intervention, Run } from '../../src/engine/index.ts';
+import { FeedReceiver, FeedSender } from '../../src/worker/run/feed-delta.ts';
 import { RunHost } from '../../src/worker/run/run-host.ts';
 import { simulated } from '../engine/runs.ts';
-import { HANDS, runWith, tapeOf } from './hands.ts';
+import { OPENING_INTERVENTIONS, runWith, checkpointAt } from './opening-run.ts';
 
-// Whole runs on a busy machine; nothing here waits.
+// Generous timeout for full simulations on a busy machine.
 vi.setConfig({ testTimeout: 120_000 });
 
-/** A wall clock that is always far enough on for another look. */
+/** A wall clock that advances 250 ms per read, so updates are never throttled. */
 function patientClock(): () => number {
   let now = 0;
   return () => (now += 250);
 }
 
 function hostOf(run: Run, wallMs = patientClock()): RunHost {
-  return new RunHost(tapeOf(run), { createSimulation, wallMs });
+  return new RunHost(checkpointAt(run), { createSimulation, wallMs });
 }
 
-/** The chronicle of the run in one go, with nobody watching. */
-function straight(run: Run, until: number): readonly ChronicleLine[] {
+/** The event log of an uninterrupted simulation, as the reference. */
+function straight(run: Run, until: number): readonly LogEvent[] {
   return simulated(run, until).chronicle;
 }
 
-function feedAt(host: RunHost, time: number): readonly ChronicleLine[] {
+function feedAt(host: RunHost, time: number): readonly LogEvent[] {
   const { feed } = host.frame(time, Infinity);
   if (!feed) throw new Error('no feed came along');
   return feed;
@@ -35,8 +35,8 @@ function feedAt(host: RunHost, time: number): readonly ChronicleLine[] {
 
 const TIMES = [900_000, 1_100_000, 1_900_000, 2_200_000, 2_450_000, 3_050_000, 3_900_000];
 
-describe.each(['cp', 'ap', 'tunable'] as const)('%s', (mode) => {
-  test('at any moment, in any order, the feed is what a straight run tells there', () => {
+describe.each(['cp', 'ap', 'tunable'] as const)('the event log under %s', (mode) => {
+  test('matches an uninterrupted run after seeks in any order', () => {
     const host = hostOf(runWith(mode));
     host.watch(true);
     for (const index of [6, 0, 3, 5, 1, 4, 2]) {
@@ -45,7 +45,7 @@ describe.each(['cp', 'ap', 'tunable'] as const)('%s', (mode) => {
     }
   });
 
-  test('after a fork and its undo it tells the branch that is shown', () => {
+  test('follows the current branch after branching and after undo', () => {
     const host = hostOf(runWith(mode));
     host.watch(true);
     const before = feedAt(host, 3_900_000);
@@ -58,22 +58,22 @@ describe.each(['cp', 'ap', 'tunable'] as const)('%s', (mode) => {
     expect(feedAt(host, 2_500_000)).toEqual(straight(host.tape.run, 2_500_000));
   });
 
-  test('every note of a replica is told: none is dropped by folding', () => {
+  test('counts every protocol note, even when repeats are merged', () => {
     const simulation = createSimulation(runWith(mode), { notes: true });
     simulation.runUntil(3_900_000);
-    const told = new Map<string, number>();
+    const counts = new Map<string, number>();
     for (const { happening, count } of simulation.chronicle) {
-      told.set(happening.kind, (told.get(happening.kind) ?? 0) + count);
+      counts.set(happening.kind, (counts.get(happening.kind) ?? 0) + count);
     }
     for (const { note } of simulation.notes) {
-      const left = (told.get(note.kind) ?? 0) - 1;
+      const left = (counts.get(note.kind) ?? 0) - 1;
       expect(left, note.kind).toBeGreaterThanOrEqual(0);
-      told.set(note.kind, left);
+      counts.set(note.kind, left);
     }
   });
 });
 
-test('lines stand in the order in which they began, numbered without a gap', () => {
+test('log events are ordered by start time and numbered consecutively', () => {
   const lines = straight(runWith('cp'), 3_900_000);
   lines.forEach((line, i) => {
     expect(line.serial).toBe(i);
@@ -82,20 +82,20 @@ test('lines stand in the order in which they began, numbered without a gap', () 
   });
 });
 
-test('a crowd fills it and no more: the newest lines stay, and a seek back is still exact', () => {
+test('a full event log keeps only the newest events and is still exact after seeking back', () => {
   const run: Run = { ...runWith('ap', []), scenario: 'mumbai-island-cut' };
   const host = hostOf(run);
   host.watch(true);
   const late = feedAt(host, 30_000_000);
-  expect(late.length).toBe(CHRONICLE_LINES);
+  expect(late.length).toBe(EVENT_LOG_LINES);
   expect(late[0]?.serial).toBeGreaterThan(0);
   expect(late.at(-1)?.last).toBeGreaterThan(29_000_000);
   expect(feedAt(host, 12_000_000)).toEqual(straight(run, 12_000_000));
   expect(feedAt(host, 30_000_000)).toEqual(late);
 });
 
-describe('what nobody looks at', () => {
-  test('is not sent, and is not waited for', () => {
+describe('event log and inspector updates', () => {
+  test('are sent only while the panel is open and the data has changed', () => {
     const host = hostOf(runWith('cp'));
     const closed = host.frame(2_000_000, Infinity);
     expect([closed.feed, closed.inside, closed.settled]).toEqual([null, null, true]);
@@ -112,7 +112,7 @@ describe('what nobody looks at', () => {
     expect([after.feed, after.inside]).toEqual([null, null]);
   });
 
-  test('comes at most five times a second, and a still is settled with its own', () => {
+  test('are sent at most five times a second, and the final one is exact', () => {
     let wall = 0;
     const host = hostOf(runWith('cp'), () => wall);
     host.watch(true);
@@ -130,7 +130,7 @@ describe('what nobody looks at', () => {
   });
 });
 
-test('watching changes no run', () => {
+test('opening the event log and inspector does not change the run', () => {
   const [watched, alone] = [hostOf(runWith('ap')), hostOf(runWith('ap'))];
   watched.watch(true);
   watched.inspect(true);
@@ -141,7 +141,7 @@ test('watching changes no run', () => {
   expect(watched.tape.run).toEqual(alone.tape.run);
 });
 
-test('whatever was looked at before, the page has the feed as it is', () => {
+test('the page reconstructs the event log from deltas after any sequence of seeks', () => {
   const host = hostOf(runWith('ap'));
   host.watch(true);
   const [sender, receiver] = [new FeedSender(), new FeedReceiver()];
@@ -159,7 +159,7 @@ test('whatever was looked at before, the page has the feed as it is', () => {
   );
 });
 
-test('a line that did not change does not travel again', () => {
+test('unchanged log events are not sent again', () => {
   const host = hostOf(runWith('cp', []));
   host.watch(true);
   const sender = new FeedSender();
@@ -169,16 +169,16 @@ test('a line that did not change does not travel again', () => {
   expect(next.changed.length).toBeLessThan(3);
 });
 
-describe('the inspector', () => {
-  test('tells a Raft log that lags behind a cut, and a crashed copy by its disk alone', () => {
-    const hands: Intervention[] = [
-      ...HANDS.slice(0, 4),
+describe('the inspector data', () => {
+  test('matches each Raft replica’s state, and has only disk data for a crashed replica', () => {
+    const interventions: Intervention[] = [
+      ...OPENING_INTERVENTIONS.slice(0, 4),
       { kind: 'crash', at: 2_700_000, host: 'worli' },
     ];
-    const host = hostOf(runWith('cp', hands));
+    const host = hostOf(runWith('cp', interventions));
     host.inspect(true);
     const { inside } = host.frame(2_900_000, Infinity);
-    const truth = createSimulation(runWith('cp', hands));
+    const truth = createSimulation(runWith('cp', interventions));
     truth.runUntil(2_900_000);
     inside?.replicas.forEach((replica, slot) => {
       const facts = truth.facts(slot);
@@ -195,7 +195,7 @@ describe('the inspector', () => {
     expect(inside?.replicas[1]?.synced).toBeGreaterThan(0);
   });
 
-  test('tells the notes and the suspicions of a cut Dynamo, and roots that differ until it is healed', () => {
+  test('shows Dynamo hints, suspected peers and differing Merkle roots until the partition heals', () => {
     const host = hostOf(runWith('ap'));
     host.inspect(true);
     const rootsAt = (time: number) => {
@@ -203,8 +203,8 @@ describe('the inspector', () => {
       const [south, north] = [0, 3].map((replica) => {
         const shown = inside?.replicas[replica]?.inside;
         if (shown?.protocol !== 'dynamo') throw new Error('no dynamo');
-        return shown as DynamoInside;
-      }) as [DynamoInside, DynamoInside];
+        return shown as DynamoInspection;
+      }) as [DynamoInspection, DynamoInspection];
       return {
         south,
         same:

@@ -38,7 +38,7 @@ const frame: fc.Arbitrary<Frame> = fc.record({
   flights: fc.array(flight, { maxLength: 60 }),
 });
 
-test('a frame comes back as it was sent', () => {
+test('a frame round-trips through encoding and decoding', () => {
   fc.assert(
     fc.property(frame, (sent) => {
       expect(decodeFrame(encodeFrame(sent))).toEqual(sent);
@@ -46,7 +46,7 @@ test('a frame comes back as it was sent', () => {
   );
 });
 
-test('a block is used again for the next frame, whatever it held', () => {
+test('encoding reuses a large enough buffer regardless of its old contents', () => {
   fc.assert(
     fc.property(frame, frame, (first, second) => {
       const block = encodeFrame(first);
@@ -58,7 +58,7 @@ test('a block is used again for the next frame, whatever it held', () => {
   );
 });
 
-test('a block cut short is an error, not a shorter frame', () => {
+test('decoding a truncated frame throws', () => {
   fc.assert(
     fc.property(frame, fc.nat(), (sent, cut) => {
       const length = frameLength(sent.replicas.length, sent.flights.length);

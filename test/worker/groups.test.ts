@@ -2,9 +2,14 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { india } from '../../src/engine/scenario/library/india.ts';
-import { agreementOf } from '../../src/engine/scenario/agreement.ts';
+import { quorumAnalysisOf } from '../../src/engine/scenario/quorum-analysis.ts';
 import { scenarioProblems } from '../../src/engine/scenario/schema.ts';
-import type { Level, Mode, Scenario, ServiceSettings } from '../../src/engine/index.ts';
+import type {
+  ConsistencyLevelName,
+  Mode,
+  Scenario,
+  ServiceSettings,
+} from '../../src/engine/index.ts';
 import { createSimulation } from '../../src/engine/scenario/create.ts';
 import type { Group } from '../../src/worker/run/slice-types.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
@@ -13,13 +18,13 @@ import { groupsIn, groupsOf, levelsOf, votesOf } from '../../src/worker/run/grou
 
 const cut = (id: string): string[] => mumbai.cuts.find((named) => named.id === id)?.fibres ?? [];
 
-/** The sides that a run has under these cuts. */
+/** The partition sides of a scenario when `fibres` are cut. */
 function sidesIn(scenario: Scenario, fibres: readonly string[], mode?: Mode): Group[] {
   const simulation = createSimulation(runOf({ scenario, ...(mode && { mode }) }));
   return groupsIn(simulation, fibres);
 }
 
-test('each named cut makes exactly its two named sides', () => {
+test('each named cut produces exactly its two named sides', () => {
   for (const named of mumbai.cuts) {
     const groups = groupsOf(mumbai, named.fibres, 'cp');
     expect(groups.map(({ name, hosts }) => ({ name, hosts: [...hosts].sort() }))).toEqual(
@@ -28,12 +33,12 @@ test('each named cut makes exactly its two named sides', () => {
   }
 });
 
-test('while all are joined there is one group and nothing to say of it', () => {
+test('a connected network is one group without an availability statement', () => {
   expect(groupsOf(mumbai, [], 'cp')).toMatchObject([{ copies: 5, of: 5, statement: 'none' }]);
   expect(groupsOf(mumbai, ['harbour'], 'ap')).toMatchObject([{ statement: 'none' }]);
 });
 
-test('with fewer copies than places a side counts those of the wallet on show', () => {
+test('with fewer replicas than hosts, a side counts only the replicas of the displayed key', () => {
   const main = { ...mumbai.services['main']!, mode: 'tunable' as const, dynamo: { n: 3 } };
   const simulation = createSimulation({
     ...runOf({ scenario: { ...mumbai, services: { main } } }),
@@ -41,7 +46,7 @@ test('with fewer copies than places a side counts those of the wallet on show', 
   });
   simulation.runUntil(10);
   const { groups } = takeSlice(simulation, runOf({}));
-  const { copies } = agreementOf(simulation.scenario, 'main', 'wallet');
+  const { copies } = quorumAnalysisOf(simulation.scenario, 'main', 'wallet');
   expect(copies).toHaveLength(3);
   for (const { hosts, copies: here, of } of groups) {
     expect(of).toBe(3);
@@ -49,18 +54,18 @@ test('with fewer copies than places a side counts those of the wallet on show', 
   }
 });
 
-test('machines that only coordinate are no copies', () => {
+test('coordinator-only hosts do not count as replicas', () => {
   const main: ServiceSettings = { ...mumbai.services['main']!, dynamo: { coordinator: 'outside' } };
   const scenario: Scenario = { ...mumbai, services: { main } };
   const asked = new Set(mumbai.clients.map(({ host }) => host)).size;
   const of = main.hosts.length - asked;
   expect(asked).toBeGreaterThan(1);
   expect(levelsOf(scenario, 'tunable').write).toMatchObject({ need: Math.floor(of / 2) + 1, of });
-  const { kept, copies } = agreementOf(scenario, 'main', 'wallet');
+  const { kept, copies } = quorumAnalysisOf(scenario, 'main', 'wallet');
   expect([kept.count, kept.most, copies.length]).toEqual([of, of, of]);
 });
 
-test('south stripes, north plain; who can decide depends on the rule', () => {
+test('each side has a fixed fill pattern, and its availability depends on the mode', () => {
   const statements = (mode: 'cp' | 'ap' | 'tunable'): unknown =>
     sidesIn(mumbai, cut('island-city'), mode).map((g) => [g.name, g.pattern, g.statement]);
   expect(statements('cp')).toEqual([
@@ -77,7 +82,7 @@ test('south stripes, north plain; who can decide depends on the rule', () => {
   ]);
 });
 
-test('a tunable service decides by its levels', () => {
+test('under Tunable, a side’s availability follows the consistency levels', () => {
   const main = { ...mumbai.services['main']!, read: 'ONE' as const, write: 'ONE' as const };
   const weak = { ...mumbai, services: { main } };
   const all = { ...mumbai, services: { main: { ...main, write: 'ALL' as const } } };
@@ -87,18 +92,17 @@ test('a tunable service decides by its levels', () => {
   expect(statements(all)).toEqual(['only-checks', 'only-checks']);
 });
 
-test('"always an answer" answers alone only where its levels let it', () => {
+test('under AP, a side answers alone only if its consistency levels allow it', () => {
   const statements = (changes: Partial<ServiceSettings>): string[] => {
     const main = { ...mumbai.services['main']!, ...changes };
     const scenario = { ...mumbai, services: { main } };
     return sidesIn(scenario, cut('island-city'), 'ap').map(({ statement }) => statement);
   };
   expect(statements({ write: 'TWO' })).toEqual(['answers-alone', 'answers-alone']);
-  // A read of one copy is answered wherever the payment is refused.
+  // Reads at level ONE still succeed where writes are refused.
   expect(statements({ write: 'ALL' })).toEqual(['only-checks', 'only-checks']);
   expect(statements({ write: 'QUORUM' })).toEqual(['only-checks', 'can-decide']);
-  // Three copies of the wallet, two of them in the south. Whoever stands in for an absent one counts,
-  // unless the quorum is strict.
+  // Two of the wallet's three replicas are in the south. Fallbacks count unless the quorum is strict.
   const three = { write: 'TWO', dynamo: { n: 3 } } as const;
   expect(statements(three)).toEqual(['answers-alone', 'answers-alone']);
   expect(statements({ ...three, quorum: 'strict' })).toEqual(['can-decide', 'only-checks']);
@@ -108,13 +112,13 @@ test('"always an answer" answers alone only where its levels let it', () => {
   ]);
 });
 
-test('under Raft a side decides by those who vote, as far as it knows', () => {
+test('under Raft, a side’s majority counts the current voters', () => {
   const main: ServiceSettings = {
     ...mumbai.services['main']!,
     raft: { members: ['nariman-point', 'worli', 'vashi'] },
   };
   const scenario: Scenario = { ...mumbai, services: { main } };
-  const told = (groups: readonly Group[]): unknown =>
+  const summarize = (groups: readonly Group[]): unknown =>
     groups.map(({ name, statement, copies, deciders, hosts }) => [
       name,
       statement,
@@ -122,11 +126,11 @@ test('under Raft a side decides by those who vote, as far as it knows', () => {
       votesOf(deciders, hosts),
     ]);
   const island = cut('island-city');
-  expect(told(groupsOf(scenario, island, 'cp'))).toEqual([
+  expect(summarize(groupsOf(scenario, island, 'cp'))).toEqual([
     ['south', 'can-decide', 2, { have: 2, of: 3 }],
     ['north', 'cannot-decide', 3, { have: 1, of: 3 }],
   ]);
-  // Who votes is changed in mid-run.
+  // Changes the membership mid-run.
   const hosts = mumbai.hosts.map(({ id }) => id);
   const simulation = createSimulation({
     ...runOf({ scenario }),
@@ -136,13 +140,13 @@ test('under Raft a side decides by those who vote, as far as it knows', () => {
     ],
   });
   simulation.runUntil(2_500_000);
-  expect(told(takeSlice(simulation, runOf({})).groups)).toEqual([
+  expect(summarize(takeSlice(simulation, runOf({})).groups)).toEqual([
     ['south', 'cannot-decide', 2, { have: 2, of: 5 }],
     ['north', 'can-decide', 3, { have: 3, of: 5 }],
   ]);
 });
 
-test('island and Navi Mumbai cut together: 2 | 2 | 1, and nobody decides', () => {
+test('a 2|2|1 partition leaves no side with a majority', () => {
   const groups = groupsOf(mumbai, [...cut('island-city'), ...cut('navi-mumbai')], 'cp');
   expect(groups.map(({ copies }) => copies)).toEqual([1, 2, 2]);
   expect(new Set(groups.map(({ pattern }) => pattern)).size).toBe(3);
@@ -150,7 +154,7 @@ test('island and Navi Mumbai cut together: 2 | 2 | 1, and nobody decides', () =>
   expect(groups.map(({ name }) => name)).toContain('south');
 });
 
-test('hosts are in one group exactly when a path of whole fibres joins their sites', () => {
+test('hosts are in the same group exactly if uncut links connect their sites', () => {
   const ids = mumbai.fibres.map(({ id }) => id);
   fc.assert(
     fc.property(fc.subarray(ids), (fibres) => {
@@ -162,7 +166,7 @@ test('hosts are in one group exactly when a path of whole fibres joins their sit
       for (const fibre of mumbai.fibres) {
         if (!fibres.includes(fibre.id)) expect(groupOf(fibre.a)).toBe(groupOf(fibre.b));
       }
-      // As many groups as a spanning forest leaves apart: none is joined without a fibre.
+      // Counts connected components by union-find, as the reference.
       const edges = mumbai.fibres.filter(({ id }) => !fibres.includes(id));
       const seen = new Map(mumbai.sites.map(({ id }) => [id, id]));
       const root = (site: string): string => {
@@ -194,25 +198,29 @@ test.each([
   ['QUORUM', 'cannot-decide', 'can-decide'],
   ['EACH_QUORUM', 'cannot-decide', 'cannot-decide'],
   ['ALL', 'cannot-decide', 'cannot-decide'],
-] as const)('with Delhi off and %s, Delhi %s and the others %s', (level, delhi, others) => {
-  const scenario = under({ read: level, write: level });
-  expect(sidesIn(scenario, delhiOff).map(({ statement }) => statement)).toEqual([delhi, others]);
-});
+] as const)(
+  'with Delhi partitioned at level %s, Delhi’s status is %s and the other side’s is %s',
+  (level, delhi, others) => {
+    const scenario = under({ read: level, write: level });
+    expect(sidesIn(scenario, delhiOff).map(({ statement }) => statement)).toEqual([delhi, others]);
+  },
+);
 
-test('one rack alone has no quorum of its city; the city without it has one', () => {
+test('an isolated rack has no local quorum, but the rest of its city does', () => {
   const scenario = under({ read: 'LOCAL_QUORUM', write: 'LOCAL_QUORUM' });
   const groups = sidesIn(scenario, ['mumbai-3-link']);
   expect(groups.map(({ name, statement }) => [name, statement])).toEqual([
     ['one-rack', 'cannot-decide'],
     ['other-racks', 'can-decide'],
   ]);
-  // Two racks of Mumbai gone: what Mumbai's last one says differs from what the others say.
+  // With two Mumbai racks isolated, the large side's hosts differ, so it gets no statement.
   const two = sidesIn(scenario, ['mumbai-2-link', 'mumbai-3-link']);
   expect(two.at(-1)).toMatchObject({ copies: 7, statement: 'none' });
 });
 
-test('levels are told with what they count: all copies, or those of a region', () => {
-  const asks = (read: Level, write: Level) => levelsOf(under({ read, write }), 'tunable');
+test('resolves each level to a required count and a scope: all replicas, own region or every region', () => {
+  const asks = (read: ConsistencyLevelName, write: ConsistencyLevelName) =>
+    levelsOf(under({ read, write }), 'tunable');
   expect(asks('QUORUM', 'ALL')).toEqual({
     read: { need: 5, of: 9, where: 'anywhere' },
     write: { need: 9, of: 9, where: 'anywhere' },
@@ -225,7 +233,7 @@ test('levels are told with what they count: all copies, or those of a region', (
   });
   const three = under({ quorum: 'sloppy', dynamo: { perRegion: 1 } });
   expect(levelsOf(three, 'tunable').standIns).toBe(true);
-  // Only one region: nothing counts apart.
+  // With a single region, local levels count all replicas.
   const main = { ...mumbai.services['main']!, read: 'LOCAL_QUORUM' as const };
   expect(levelsOf({ ...mumbai, services: { main } }, 'tunable').read).toEqual({
     need: 3,
@@ -234,8 +242,8 @@ test('levels are told with what they count: all copies, or those of a region', (
   });
 });
 
-test('what a side is said to do is what happens to whoever pays there, for every level', () => {
-  const level = fc.constantFrom<Level>(
+test('a side’s predicted availability matches the simulated payments for every consistency level', () => {
+  const level = fc.constantFrom<ConsistencyLevelName>(
     'ONE',
     'TWO',
     'THREE',
@@ -249,7 +257,7 @@ test('what a side is said to do is what happens to whoever pays there, for every
     fc.record({ perRegion: fc.integer({ min: 1, max: 3 }) }),
     fc.record({ n: fc.integer({ min: 3, max: 9 }) }),
   );
-  // Somebody at every machine, who waits for long.
+  // One client per host, with a long deadline.
   const [kabir] = india.clients;
   const clients = india.hosts.map(({ id, site }) => ({
     ...kabir!,
@@ -286,7 +294,7 @@ test('what a side is said to do is what happens to whoever pays there, for every
             expect(here).not.toContain(false);
           } else if (statement !== 'none') expect(here).not.toContain(true);
         }
-        // Who "can decide" is alone in it.
+        // If a side is marked 'can-decide', no other side may accept writes.
         const deciding = groups.filter(({ statement }) => statement === 'can-decide');
         const alone = groups.filter(({ statement }) => statement === 'answers-alone');
         expect(deciding.length).toBeLessThan(2);
@@ -297,14 +305,14 @@ test('what a side is said to do is what happens to whoever pays there, for every
   );
 });
 
-test('of a protocol that is broken on purpose nothing is claimed, unless another one runs', () => {
+test('makes no availability claim if the running protocol has an injected bug', () => {
   const bug = 'majority-of-reachable';
-  const stage = (mode: 'cp' | 'ap'): Scenario => {
+  const scenarioFor = (mode: 'cp' | 'ap'): Scenario => {
     const main = { ...mumbai.services['main']!, mode, raft: { bug } } as const;
     return { ...mumbai, services: { main } };
   };
   const claims = (mode: 'cp' | 'ap') =>
-    sidesIn(stage(mode), cut('island-city'), mode).map(({ statement }) => statement);
+    sidesIn(scenarioFor(mode), cut('island-city'), mode).map(({ statement }) => statement);
   expect(claims('cp')).toEqual(['none', 'none']);
   expect(claims('ap')).toEqual(['answers-alone', 'answers-alone']);
 });

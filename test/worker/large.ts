@@ -1,13 +1,12 @@
-/** A scenario that no link can carry. */
 import type { Scenario } from '../../src/engine/index.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 
-/** Numbers without a pattern, so that no compression helps. */
+/** Pseudo-random numbers, so that the scenario does not compress. */
 function scattered(n: number): number {
   return (Math.imul(n + 1, 2_654_435_761) >>> 0) % 1_000_000;
 }
 
-/** Sound, and far too long for a link: nearly as many clients as there may be. */
+/** A valid scenario that is far too large for a link, with nearly the maximum number of clients. */
 export const LARGE: Scenario = {
   ...mumbai,
   name: 'large',

@@ -1,18 +1,22 @@
-/** A run that only the schema can judge: what the page says meanwhile waits, and a failure is told. */
+/** While the worker lazy-loads the full engine, messages are queued. A failed load is reported. */
 import { describe, expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Intervention, Run } from '../../src/engine/index.ts';
 import { EngineClient } from '../../src/worker/run/client.ts';
-import type { Heard } from '../../src/worker/run/heard.ts';
+import type { EngineListener } from '../../src/worker/run/listener.ts';
 import { openMailbox } from '../../src/worker/run/mailbox.ts';
-import { UNDERSTUDY } from '../../src/worker/run/messages.ts';
-import type { FromWorker, Hand, ToWorker } from '../../src/worker/run/messages.ts';
-import { runWith, tapeOf } from './hands.ts';
+import { STANDBY_RUN_ID } from '../../src/worker/run/messages.ts';
+import type { FromWorker, UntimedIntervention, ToWorker } from '../../src/worker/run/messages.ts';
+import { runWith, checkpointAt } from './opening-run.ts';
 
 const plain = runWith('cp', []);
 const strange: Run = { ...plain, settings: [{ path: 'crowd.size', value: 3 }] };
 
-const load = (runId: number, run: Run): ToWorker => ({ type: 'load', runId, tape: tapeOf(run) });
+const load = (runId: number, run: Run): ToWorker => ({
+  type: 'load',
+  runId,
+  tape: checkpointAt(run),
+});
 const frame = (runId: number): ToWorker & { type: 'frame' } => ({
   type: 'frame',
   runId,
@@ -21,13 +25,13 @@ const frame = (runId: number): ToWorker & { type: 'frame' } => ({
   spare: null,
 });
 
-/** The wire: each fetch ends when and how the test says. */
+/** A fake network on which the test resolves or rejects each fetch. */
 function wire() {
   const open: { readonly comes: () => void; readonly fails: () => void }[] = [];
   let fetches = 0;
   const settle = async (end: 'comes' | 'fails'): Promise<void> => {
     open.shift()?.[end]();
-    // All that follows from it is due before the next task.
+    // Waits one task so that all resulting microtasks run.
     await new Promise((done) => setTimeout(done));
   };
   return {
@@ -63,8 +67,8 @@ function opened() {
   return { ...line, hear, said };
 }
 
-describe('the worker fetches what a run needs', () => {
-  test('a built-in one needs nothing', () => {
+describe('lazy-loading the full engine in the worker', () => {
+  test('is not needed for a built-in Raft run', () => {
     const { hear, said, fetches } = opened();
     hear(load(1, plain));
     hear(frame(1));
@@ -72,14 +76,14 @@ describe('the worker fetches what a run needs', () => {
     expect(fetches()).toBe(0);
   });
 
-  test('another rule needs another protocol: the first cut has it fetched ahead', async () => {
+  test('starts as a prefetch on the first cut and is retried on the next cut if it fails', async () => {
     const { hear, said, settle, fetches } = opened();
-    const act = (hands: readonly Hand[]): ToWorker => ({
+    const act = (interventions: readonly UntimedIntervention[]): ToWorker => ({
       type: 'act',
       runId: 1,
       question: 1,
       time: 1000,
-      hands,
+      hands: interventions,
     });
     hear(load(1, plain));
     hear(act([{ kind: 'invoke', client: 'asha', act: { kind: 'check', key: 'wallet' } }]));
@@ -95,13 +99,13 @@ describe('the worker fetches what a run needs', () => {
     expect(said()).toEqual(['loaded 2']);
   });
 
-  test('a switch of the rule in mid-run waits for it, and is then made of all of it', async () => {
+  test('delays a mid-run mode switch until the engine has loaded', async () => {
     const { hear, said, settle, fetches } = opened();
     hear(load(1, plain));
     hear(frame(1));
     said();
-    const hand: Hand = { kind: 'switch', service: 'main', mode: 'ap' };
-    hear({ type: 'act', runId: 1, question: 1, time: 1_500_000, hands: [hand] });
+    const intervention: UntimedIntervention = { kind: 'switch', service: 'main', mode: 'ap' };
+    hear({ type: 'act', runId: 1, question: 1, time: 1_500_000, hands: [intervention] });
     hear(frame(1));
     expect(said()).toEqual(['fetching 1']);
     await settle('comes');
@@ -109,12 +113,12 @@ describe('the worker fetches what a run needs', () => {
     expect(said()).toEqual(['acted 1', 'frame 1']);
   });
 
-  describe('a switch that comes to a run of plain Raft otherwise', () => {
+  describe('is triggered by a mode switch that reaches a Raft-only run', () => {
     const at = 1_500_001;
     const act: Intervention = { kind: 'switch', at, service: 'main', mode: 'ap' };
     const question = { runId: 1, question: 1, time: at };
 
-    test('with the hands of another system', async () => {
+    test('through interventions adopted from a compared system', async () => {
       const { hear, said, settle } = opened();
       hear(load(1, plain));
       hear({ type: 'adopt', ...question, interventions: [act] });
@@ -123,37 +127,37 @@ describe('the worker fetches what a run needs', () => {
       expect(said()).toEqual(['loaded 1', 'fetching 1', 'acted 1', 'frame 1']);
     });
 
-    test('as what was undone, and is done again', async () => {
+    test('through the redo stack', async () => {
       const { hear, said, settle } = opened();
-      hear({ type: 'load', runId: 1, tape: { ...tapeOf(plain), undone: [[act]] } });
+      hear({ type: 'load', runId: 1, tape: { ...checkpointAt(plain), undone: [[act]] } });
       await settle('comes');
       hear({ type: 'redo', ...question });
       hear(frame(1));
       expect(said()).toEqual(['fetching 1', 'loaded 1', 'acted 1', 'frame 1']);
     });
 
-    test('where an understudy knows the run from before it', async () => {
+    test('when a standby holds the run from before the switch', async () => {
       const { hear, said, settle } = opened();
-      hear(load(UNDERSTUDY, plain));
+      hear(load(STANDBY_RUN_ID, plain));
       hear(load(1, runWith('cp', [act])));
       await settle('comes');
       hear({ ...frame(1), time: at });
-      expect(said()).toEqual([`loaded ${UNDERSTUDY}`, 'fetching 1', 'loaded 1', 'frame 1']);
+      expect(said()).toEqual([`loaded ${STANDBY_RUN_ID}`, 'fetching 1', 'loaded 1', 'frame 1']);
     });
 
-    test('as what was undone, where an understudy knows the run', async () => {
+    test('through the redo stack when a standby holds the run', async () => {
       const { hear, said, settle } = opened();
-      hear(load(UNDERSTUDY, plain));
-      hear({ type: 'load', runId: 1, tape: { ...tapeOf(plain), undone: [[act]] } });
+      hear(load(STANDBY_RUN_ID, plain));
+      hear({ type: 'load', runId: 1, tape: { ...checkpointAt(plain), undone: [[act]] } });
       await settle('comes');
       hear({ type: 'redo', ...question });
       hear({ ...frame(1), time: at });
-      const heard = [`loaded ${UNDERSTUDY}`, 'fetching 1', 'loaded 1', 'acted 1', 'frame 1'];
+      const heard = [`loaded ${STANDBY_RUN_ID}`, 'fetching 1', 'loaded 1', 'acted 1', 'frame 1'];
       expect(said()).toEqual(heard);
     });
   });
 
-  test('what comes meanwhile is heard afterwards, in its order', async () => {
+  test('queues messages received meanwhile and handles them in order', async () => {
     const { hear, said, settle, fetches } = opened();
     hear(load(1, strange));
     hear(frame(1));
@@ -170,7 +174,7 @@ describe('the worker fetches what a run needs', () => {
     expect(fetches()).toBe(1);
   });
 
-  test('a failure is told as one, what else waits goes on, and the next load tries again', async () => {
+  test('reports a failed fetch, handles the queued messages and retries on the next load', async () => {
     const { hear, said, settle, fetches } = opened();
     hear(load(1, strange));
     hear(frame(1));
@@ -185,7 +189,7 @@ describe('the worker fetches what a run needs', () => {
     expect(fetches()).toBe(2);
   });
 
-  test('a run that cannot even be looked at breaks alone', () => {
+  test('does not let a malformed run affect other runs', () => {
     const { hear, said } = opened();
     hear(load(1, JSON.parse('null') as Run));
     hear(load(2, plain));
@@ -193,14 +197,14 @@ describe('the worker fetches what a run needs', () => {
   });
 });
 
-describe('the page waits for the wire', () => {
+describe('the engine client while the worker is fetching', () => {
   const NOTHING = (): void => undefined;
 
   function client() {
     const line = wire();
     let lines = 0;
     const failures: string[] = [];
-    const heard: Heard = {
+    const heard: EngineListener = {
       onLoaded: NOTHING,
       onFrame: NOTHING,
       onSlice: NOTHING,
@@ -227,28 +231,28 @@ describe('the page waits for the wire', () => {
     return { ...line, page, failures, lines: () => lines };
   }
 
-  test('as long as for a worker that starts, also behind the fetch of a run it has left', async () => {
+  test('allows the worker’s startup timeout, even if the fetch is for an abandoned run', async () => {
     const { page, lines, settle } = client();
-    page.load(tapeOf(plain));
-    page.load(tapeOf(strange));
-    page.load(tapeOf(plain));
+    page.load(checkpointAt(plain));
+    page.load(checkpointAt(strange));
+    page.load(checkpointAt(plain));
     page.watch(14_000);
     expect([lines(), page.asking]).toEqual([1, true]);
     await settle('comes');
     expect(page.asking).toBe(false);
   });
 
-  test('and no longer', () => {
+  test('replaces the worker once the startup timeout has passed', () => {
     const { page, lines } = client();
-    page.load(tapeOf(strange));
+    page.load(checkpointAt(strange));
     page.watch(14_000);
     page.watch(2000);
     expect(lines()).toBe(2);
   });
 
-  test('and hears of a failure what it was', async () => {
+  test('reports a failed fetch as notFetched', async () => {
     const { page, failures, settle } = client();
-    page.load(tapeOf(strange));
+    page.load(checkpointAt(strange));
     await settle('fails');
     expect(failures).toEqual(['notFetched']);
     expect(page.asking).toBe(false);

@@ -1,17 +1,17 @@
-/** What a long run would hold twice is held once, and spare workers go when memory is needed. */
+/** Long runs share data instead of duplicating it, and spare workers close as the history grows. */
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Simulation } from '../../src/engine/index.ts';
 import { EngineClient } from '../../src/worker/run/client.ts';
-import type { Heard } from '../../src/worker/run/heard.ts';
+import type { EngineListener } from '../../src/worker/run/listener.ts';
 import { Keyframes } from '../../src/worker/run/keyframes.ts';
-import type { OpenLine } from '../../src/worker/run/line.ts';
+import type { OpenChannel } from '../../src/worker/run/channel.ts';
 import { NUMBERS } from '../../src/worker/run/packed.ts';
 import { RunHost } from '../../src/worker/run/run-host.ts';
-import { SliceReceiver, SliceSender } from '../../src/worker/run/slice-news.ts';
+import { SliceReceiver, SliceSender } from '../../src/worker/run/slice-delta.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
 import { ISLAND, ms, runOf } from '../engine/runs.ts';
-import { tapeOf } from './hands.ts';
+import { checkpointAt } from './opening-run.ts';
 
 const crowd = (size: number) => [{ path: 'crowd.size', value: size }];
 const RUN = runOf({
@@ -20,7 +20,10 @@ const RUN = runOf({
   interventions: [{ kind: 'cut', at: ms(2000), fibres: ISLAND }],
 });
 
-const DEAF = { onReached: () => undefined, onReplaced: () => undefined } as unknown as Heard;
+const DEAF = {
+  onReached: () => undefined,
+  onReplaced: () => undefined,
+} as unknown as EngineListener;
 
 function sliceAt(time: number, run = RUN) {
   const simulation = createSimulation(run);
@@ -28,7 +31,7 @@ function sliceAt(time: number, run = RUN) {
   return takeSlice(simulation, run);
 }
 
-test('records that share what is equal in them are equal to what they were', () => {
+test('received operation records share equal sub-objects without changing their values', () => {
   const [sender, receiver] = [new SliceSender(), new SliceReceiver()];
   receiver.unpack(structuredClone(sender.pack(sliceAt(ms(3000)), RUN)));
   const slice = sliceAt(ms(4000));
@@ -39,7 +42,7 @@ test('records that share what is equal in them are equal to what they were', () 
   expect(new Set(reads).size).toBe(new Set(reads.map(({ key }) => key)).size);
 });
 
-test('violations and lost writes arrive as they were', () => {
+test('violations and lost writes survive transfer to the page unchanged', () => {
   const slice = sliceAt(ms(6000), { ...RUN, mode: 'ap', interventions: [] });
   const arrived = new SliceReceiver().unpack(structuredClone(new SliceSender().pack(slice)));
   expect(Math.min(slice.violations.length, slice.lostWrites.length)).toBeGreaterThan(0);
@@ -47,7 +50,7 @@ test('violations and lost writes arrive as they were', () => {
   expect(arrived.lostWrites).toEqual(slice.lostWrites);
 });
 
-test('another copy of a run sends only what is new in it, another run all that differs', () => {
+test('a re-simulation of the same run sends only new records, and a different run sends all differences', () => {
   const [sender, receiver] = [new SliceSender(), new SliceReceiver()];
   const early = sliceAt(ms(3000));
   receiver.unpack(sender.pack(early, RUN));
@@ -63,20 +66,23 @@ test('another copy of a run sends only what is new in it, another run all that d
   expect(receiver.unpack(sender.pack(other, whole))).toEqual(other);
 });
 
-test.runIf(process.env['PROVE'])('a run that is played shares its history with the scout', () => {
-  let now = 0;
-  const host = new RunHost(tapeOf(runOf({ mode: 'cp', settings: crowd(200) })), {
-    createSimulation,
-    wallMs: () => now,
-  });
-  const END = ms(16_000);
-  for (let time = 0; time < END; time += ms(200)) {
-    host.follow(time + ms(400), Infinity);
-    host.frame(time, Infinity);
-  }
-  now += 1000;
-  expect(host.frame(END, Infinity).slice?.operations[2000]).toBe(host.ahead.operations.at(2000));
-});
+test.runIf(process.env['PROVE'])(
+  'the played run shares its history records with the look-ahead simulation',
+  () => {
+    let now = 0;
+    const host = new RunHost(checkpointAt(runOf({ mode: 'cp', settings: crowd(200) })), {
+      createSimulation,
+      wallMs: () => now,
+    });
+    const END = ms(16_000);
+    for (let time = 0; time < END; time += ms(200)) {
+      host.follow(time + ms(400), Infinity);
+      host.frame(time, Infinity);
+    }
+    now += 1000;
+    expect(host.frame(END, Infinity).slice?.operations[2000]).toBe(host.ahead.operations.at(2000));
+  },
+);
 
 test('the longer the history, the fewer keyframes are kept', () => {
   const keptAt = (length: number): number => {
@@ -91,14 +97,14 @@ test('the longer the history, the fewer keyframes are kept', () => {
   expect([0, 90_000, 200_000, 300_000, 900_000].map(keptAt)).toEqual([48, 48, 26, 6, 6]);
 });
 
-test('a worker may be silent for longer, the more history it has to tell', () => {
-  const hearers: Parameters<OpenLine>[0][] = [];
-  const openLine: OpenLine = (hear) => {
+test('the worker timeout grows with the size of the history', () => {
+  const hearers: Parameters<OpenChannel>[0][] = [];
+  const openLine: OpenChannel = (hear) => {
     hearers.push(hear);
     return { post: () => undefined, close: () => undefined };
   };
   const client = new EngineClient(openLine, DEAF);
-  client.load(tapeOf(RUN));
+  client.load(checkpointAt(RUN));
   hearers[0]?.({
     type: 'reached',
     runId: 1,
@@ -111,15 +117,15 @@ test('a worker may be silent for longer, the more history it has to tell', () =>
   expect(hearers).toHaveLength(2);
 });
 
-test('an understudy goes once the history is too long to be held twice', () => {
-  const lines: { readonly hear: Parameters<OpenLine>[0]; closed: boolean }[] = [];
-  const openLine: OpenLine = (hear) => {
+test('the standby worker is closed once the history is too large to hold twice', () => {
+  const lines: { readonly hear: Parameters<OpenChannel>[0]; closed: boolean }[] = [];
+  const openLine: OpenChannel = (hear) => {
     const line = { hear, closed: false };
     lines.push(line);
     return { post: () => undefined, close: () => void (line.closed = true) };
   };
   const client = new EngineClient(openLine, DEAF, true);
-  client.load(tapeOf(RUN));
+  client.load(checkpointAt(RUN));
   const openAt = (operations: number): number => {
     lines[0]?.hear({
       type: 'reached',

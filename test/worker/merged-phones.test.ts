@@ -1,7 +1,7 @@
-/** What phones and signs tell of data that merges, and of one thing among several that a service keeps. */
+/** Staleness shown on phones and value labels for mergeable data and for multi-key services. */
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
-import type { Fields, Intervention, Run, Scenario } from '../../src/engine/index.ts';
+import type { ChangeFields, Intervention, Run, Scenario } from '../../src/engine/index.ts';
 import { merging } from '../../src/engine/systems/merging/scenario.ts';
 import { trains } from '../../src/engine/systems/trains/scenario.ts';
 import { takePicture } from '../../src/worker/run/picture.ts';
@@ -10,7 +10,7 @@ import { takeSlice } from '../../src/worker/run/slice.ts';
 const SECOND = 1_000_000;
 const APART = merging.cuts[0]!.fibres;
 
-const act = (at: number, client: string, key: string, name: string, fields: Fields) =>
+const act = (at: number, client: string, key: string, name: string, fields: ChangeFields) =>
   ({
     kind: 'invoke',
     at: at * SECOND,
@@ -18,7 +18,7 @@ const act = (at: number, client: string, key: string, name: string, fields: Fiel
     act: { kind: 'change', key, change: { kind: 'act', name, fields } },
   }) as const;
 
-/** The friends alone, without the crowds and without what they do by themselves. */
+/** The scenario with only its user-controlled clients and no timeline. */
 const friends: Scenario = {
   ...merging,
   timeline: [],
@@ -41,7 +41,7 @@ function at(scenario: Scenario, seconds: number, key: string, interventions: Int
   };
 }
 
-test('two wrote while they were apart: after the repair each phone lacks the other’s line', () => {
+test('after concurrent writes in a partition, each writer’s phone is stale for lack of the other’s', () => {
   const wrote = at(friends, 9, 'page', [
     { kind: 'cut', at: 2 * SECOND, fibres: APART },
     act(3, 'meera', 'page', 'write', { text: 'sweets. ' }),
@@ -49,24 +49,24 @@ test('two wrote while they were apart: after the repair each phone lacks the oth
     { kind: 'heal', at: 5 * SECOND, fibres: APART },
   ]);
   expect(wrote.phone('meera').outOfDateBy).toBeCloseTo(5 * SECOND, -5);
-  // Confirmed before Kabir was told anything, and still not on his phone.
+  // Meera's write was acknowledged before Kabir's reply, and his phone still lacks it.
   expect(wrote.phone('kabir').outOfDateBy).toBeCloseTo(5 * SECOND, -5);
 });
 
-test('whoever has all that others have, and more, misses nothing', () => {
-  const hands = (more: Intervention[]) =>
+test('a replica of mergeable data is stale only if it lacks another replica’s update', () => {
+  const stateWith = (more: Intervention[]) =>
     at(friends, 6, 'list', [
       act(1, 'meera', 'list', 'add', { item: 'diyas' }),
       { kind: 'cut', at: 3 * SECOND, fibres: APART },
       act(4, 'meera', 'list', 'add', { item: 'lamps' }),
       ...more,
     ]);
-  expect(hands([]).stale).toEqual([false, true, true]);
-  const both = hands([act(4.5, 'kabir', 'list', 'remove', { item: 'diyas' })]);
+  expect(stateWith([]).stale).toEqual([false, true, true]);
+  const both = stateWith([act(4.5, 'kabir', 'list', 'remove', { item: 'diyas' })]);
   expect(both.stale).toEqual([true, true, true]);
 });
 
-test('a phone tells what came of the thing that is looked at, and of nothing else', () => {
+test('a phone shows outcomes only for the focused key', () => {
   const said: Intervention = {
     kind: 'invoke',
     at: 3 * SECOND,

@@ -1,12 +1,12 @@
-/** The opening, played headlessly on the real engine: each claim of each beat, then many seeds. */
+/** Plays the opening headlessly on the real engine and checks each step's claims, over many seeds. */
 import { describe, expect, test, vi } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import { OPENING_LEADER, OPENING_SEED } from '../../src/store/run/first-run.ts';
 import type { Beat, OpeningFacts, State } from '../../src/store/state/state.ts';
-import { openTheatre } from './theatre.ts';
-import type { Theatre, TheatreOptions } from './theatre.ts';
+import { openAppHarness } from './app-harness.ts';
+import type { AppHarness, AppHarnessOptions } from './app-harness.ts';
 
-// Whole runs on a busy machine; nothing here waits.
+// Generous timeout for full simulations on a busy machine.
 vi.setConfig({ testTimeout: 120_000 });
 
 const SOUTH = ['nariman-point', 'worli'];
@@ -25,8 +25,8 @@ const BEATS: Beat[] = [
   'end',
 ];
 
-function signs(theatre: Theatre): (number | null)[] {
-  return theatre.app.frame()?.replicas.map(({ value }) => value) ?? [];
+function signs(harness: AppHarness): (number | null)[] {
+  return harness.app.frame()?.replicas.map(({ value }) => value) ?? [];
 }
 
 function balances(state: State): Record<string, number | null> {
@@ -47,173 +47,173 @@ const beat =
   (state: State): boolean =>
     state.beat === name;
 
-/** Plays to the end card, pressing the beat's one button as soon as it is there. */
-function playThrough(theatre: Theatre, stop: (state: State) => boolean = asks('doors')): Beat[] {
+/** Plays until `stop` (by default the end card), confirming every prompt. Returns the steps seen. */
+function playThrough(harness: AppHarness, stop: (state: State) => boolean = asks('doors')): Beat[] {
   const seen: Beat[] = [];
   const see = (state: State): void => {
     if (state.beat && seen.at(-1) !== state.beat) seen.push(state.beat);
   };
-  see(theatre.state());
-  const unsubscribe = theatre.app.store.subscribe(see);
-  theatre.until((state) => {
+  see(harness.state());
+  const unsubscribe = harness.app.store.subscribe(see);
+  harness.until((state) => {
     if (stop(state)) return true;
-    if (state.asked && state.asked !== 'doors') theatre.app.actions.proceed();
+    if (state.asked && state.asked !== 'doors') harness.app.actions.proceed();
     return false;
   }, 120_000);
   unsubscribe();
   return seen;
 }
 
-test('hop by hop each press on Next leads on, however early it comes', () => {
-  const theatre = openTheatre({ reducedMotion: true });
-  const { proceed } = theatre.app.actions;
-  theatre.until(({ slice }) => slice.time > 0);
+test('with reduced motion, every press of Next advances the opening, however early it comes', () => {
+  const harness = openAppHarness({ reducedMotion: true });
+  const { proceed } = harness.app.actions;
+  harness.until(({ slice }) => slice.time > 0);
   let presses = 0;
-  while (theatre.state().asked !== 'cut') {
-    const { playhead, beat: before } = theatre.state();
+  while (harness.state().asked !== 'cut') {
+    const { playhead, beat: before } = harness.state();
     proceed();
     presses++;
-    // Pressed again at the first sign of the last press, while the worker is still catching up.
-    theatre.until((state) => state.playhead > playhead || state.beat !== before, 5000);
+    // Presses again as soon as the last press has any effect, while the worker is still catching up.
+    harness.until((state) => state.playhead > playhead || state.beat !== before, 5000);
   }
   expect(presses).toBeGreaterThan(5);
 });
 
-describe('beat by beat, on the pinned seed', () => {
-  test('each beat’s words are so, and it takes about a minute', () => {
-    const theatre = openTheatre();
-    const { actions } = theatre.app;
+describe('the opening on its pinned seed', () => {
+  test('matches the claims of every step and takes under a minute', () => {
+    const harness = openAppHarness();
+    const { actions } = harness.app;
     let screen = 0;
 
-    expect(theatre.state()).toMatchObject({ beat: 'hello', asked: null, mode: 'cp' });
-    screen += theatre.until(beat('agree'));
-    expect(signs(theatre)).toEqual([600, 600, 600, 600, 600]);
-    expect(balances(theatre.state())).toEqual({ asha: 600, ravi: 600 });
-    expect(theatre.state().slice.leader).toBe(OPENING_LEADER);
+    expect(harness.state()).toMatchObject({ beat: 'hello', asked: null, mode: 'cp' });
+    screen += harness.until(beat('agree'));
+    expect(signs(harness)).toEqual([600, 600, 600, 600, 600]);
+    expect(balances(harness.state())).toEqual({ asha: 600, ravi: 600 });
+    expect(harness.state().slice.leader).toBe(OPENING_LEADER);
 
-    const agreeing = theatre.until(asks('cut'));
-    // Two operations hop by hop, and time to read the end of a sentence.
+    const agreeing = harness.until(asks('cut'));
+    // Two operations in slow motion, plus reading time for the caption.
     expect(agreeing).toBeGreaterThan(5500);
     expect(agreeing).toBeLessThan(7500);
     screen += agreeing;
-    expect(signs(theatre)).toEqual([500, 500, 500, 500, 500]);
-    expect(balances(theatre.state())).toEqual({ asha: 500, ravi: 500 });
-    expect(factsOf(theatre.state())).toMatchObject({
+    expect(signs(harness)).toEqual([500, 500, 500, 500, 500]);
+    expect(balances(harness.state())).toEqual({ asha: 500, ravi: 500 });
+    expect(factsOf(harness.state())).toMatchObject({
       leader: 'bkc',
       first: { client: 'asha', amount: 100, outcome: 'ok', left: 500 },
       check: { client: 'ravi', outcome: 'ok', left: 500 },
     });
 
-    const gate = theatre.state().playhead;
-    for (let i = 0; i < 100; i++) theatre.frame();
-    expect(theatre.state().playhead).toBe(gate);
+    const gate = harness.state().playhead;
+    for (let i = 0; i < 100; i++) harness.frame();
+    expect(harness.state().playhead).toBe(gate);
     actions.proceed();
-    screen += theatre.until(asks('pay'));
-    expect(Object.keys(theatre.state().slice.cuts).sort()).toEqual([
+    screen += harness.until(asks('pay'));
+    expect(Object.keys(harness.state().slice.cuts).sort()).toEqual([
       'dadar-sion-rail',
       'harbour',
       'mahim-causeway',
     ]);
-    expect(theatre.state().slice.groups).toMatchObject([
+    expect(harness.state().slice.groups).toMatchObject([
       { name: 'south', copies: 2, of: 5, statement: 'cannot-decide' },
       { name: 'north', copies: 3, of: 5, statement: 'can-decide' },
     ]);
 
     actions.pay('asha', 400);
     let gathered = 0;
-    screen += theatre.until((state) => {
+    screen += harness.until((state) => {
       gathered = Math.max(gathered, state.slice.gathering?.have ?? 0);
       return state.facts?.asha?.outcome === 'failed';
     });
     expect(gathered).toBe(2);
-    expect(factsOf(theatre.state()).asha).toMatchObject({
+    expect(factsOf(harness.state()).asha).toMatchObject({
       amount: 400,
       outcome: 'failed',
       why: 'no-leader',
       host: 'nariman-point',
       gathered: { have: 2, of: 5, need: 3 },
     });
-    expect(balances(theatre.state())).toEqual({ asha: 500, ravi: 500 });
+    expect(balances(harness.state())).toEqual({ asha: 500, ravi: 500 });
 
-    screen += theatre.until(asks('rule'));
-    expect(factsOf(theatre.state())).toMatchObject({
+    screen += harness.until(asks('rule'));
+    expect(factsOf(harness.state())).toMatchObject({
       ravi: { amount: 300, outcome: 'ok', left: 200 },
       oneStory: true,
     });
-    expect(theatre.state().slice.verdict).toBe('ok');
-    expect(balances(theatre.state())).toEqual({ asha: 500, ravi: 200 });
-    const hands = theatre.state().run.interventions;
-    const sameMoment = theatre.state().playhead;
+    expect(harness.state().slice.verdict).toBe('ok');
+    expect(balances(harness.state())).toEqual({ asha: 500, ravi: 200 });
+    const interventions = harness.state().run.interventions;
+    const sameMoment = harness.state().playhead;
 
     actions.setMode('ap');
-    theatre.frame();
-    expect(theatre.state()).toMatchObject({ beat: 'replay', rewinding: true });
-    screen += theatre.until(beat('verdict'));
-    expect(theatre.state()).toMatchObject({ mode: 'ap', playhead: sameMoment });
-    expect(theatre.state().run.interventions).toEqual(hands);
-    expect(factsOf(theatre.state())).toMatchObject({
+    harness.frame();
+    expect(harness.state()).toMatchObject({ beat: 'replay', rewinding: true });
+    screen += harness.until(beat('verdict'));
+    expect(harness.state()).toMatchObject({ mode: 'ap', playhead: sameMoment });
+    expect(harness.state().run.interventions).toEqual(interventions);
+    expect(factsOf(harness.state())).toMatchObject({
       ashaAgain: { amount: 400, outcome: 'ok', left: 100 },
       raviAgain: { amount: 300, outcome: 'ok', left: 200 },
     });
-    expect(balances(theatre.state())).toEqual({ asha: 100, ravi: 200 });
-    const values = signs(theatre);
-    const south = theatre.state().scenario.hosts.map(({ id }) => SOUTH.includes(id));
+    expect(balances(harness.state())).toEqual({ asha: 100, ravi: 200 });
+    const values = signs(harness);
+    const south = harness.state().scenario.hosts.map(({ id }) => SOUTH.includes(id));
     expect(values).toEqual(south.map((isSouth) => (isSouth ? 100 : 200)));
 
-    expect(theatre.state().slice.verdict).toBe('violated');
-    expect(theatre.state().slice.violations.length).toBe(1);
-    expect(factsOf(theatre.state()).contradiction).toMatchObject({
+    expect(harness.state().slice.verdict).toBe('violated');
+    expect(harness.state().slice.violations.length).toBe(1);
+    expect(factsOf(harness.state()).contradiction).toMatchObject({
       kind: 'fork',
       key: 'wallet',
       cause: { kind: 'cut' },
     });
 
-    screen += theatre.until(asks('repair'));
+    screen += harness.until(asks('repair'));
     actions.proceed();
-    screen += theatre.until(beat('settled'));
-    expect(theatre.state().slice.groups.length).toBe(1);
-    expect(signs(theatre)).toEqual([200, 200, 200, 200, 200]);
-    expect(factsOf(theatre.state())).toMatchObject({
+    screen += harness.until(beat('settled'));
+    expect(harness.state().slice.groups.length).toBe(1);
+    expect(signs(harness)).toEqual([200, 200, 200, 200, 200]);
+    expect(factsOf(harness.state())).toMatchObject({
       settled: 200,
       lost: { client: 'asha', amount: 400 },
     });
-    expect(theatre.state().slice.lostWrites).toMatchObject([{ cause: 'concurrent-lww' }]);
-    // The phones were never told: only a check would.
-    expect(balances(theatre.state())).toEqual({ asha: 100, ravi: 200 });
+    expect(harness.state().slice.lostWrites).toMatchObject([{ cause: 'concurrent-lww' }]);
+    // The phones keep their old balances until they read again.
+    expect(balances(harness.state())).toEqual({ asha: 100, ravi: 200 });
 
-    screen += theatre.until(asks('next'));
+    screen += harness.until(asks('next'));
     actions.proceed();
-    screen += theatre.until(asks('doors'));
-    // With a second and a half for each of three hands it stays under a minute.
+    screen += harness.until(asks('doors'));
+    // Allows the user 1.5 s for each of three actions.
     expect(screen).toBeLessThan(60_000 - 3 * 1500);
     actions.proceed();
-    theatre.frame();
-    expect(theatre.state()).toMatchObject({ beat: null, asked: null, facts: null, mode: 'cp' });
-    expect(theatre.state().run.interventions).toEqual([]);
+    harness.frame();
+    expect(harness.state()).toMatchObject({ beat: null, asked: null, facts: null, mode: 'cp' });
+    expect(harness.state().run.interventions).toEqual([]);
   });
 
-  test('all twelve beats, in order, whatever the frame rate; the same run every time', () => {
+  test('plays all twelve steps in order and yields the same run at any frame rate', () => {
     const ends = [
       { frameMs: 7 },
       { frameMs: 16, lookMs: 0.2 },
       { frameMs: 33 },
       { reducedMotion: true },
-    ].map((options: TheatreOptions) => {
-      const theatre = openTheatre(options);
-      expect(playThrough(theatre)).toEqual(BEATS);
-      const { run, playhead } = theatre.state();
+    ].map((options: AppHarnessOptions) => {
+      const harness = openAppHarness(options);
+      expect(playThrough(harness)).toEqual(BEATS);
+      const { run, playhead } = harness.state();
       const simulation = createSimulation(run);
       simulation.runUntil(playhead);
-      expect(theatre.app.frame()?.prefixHash).toBe(simulation.prefixHash());
+      expect(harness.app.frame()?.prefixHash).toBe(simulation.prefixHash());
       return { run, playhead, hash: simulation.traceHash() };
     });
     for (const end of ends) expect(end).toEqual(ends[0]);
   });
 
-  test('nothing goes wrong before the cut under any rule', () => {
-    const theatre = openTheatre();
-    theatre.until(asks('cut'));
-    const { run, playhead } = theatre.state();
+  test('has no violation or failure before the cut in any mode', () => {
+    const harness = openAppHarness();
+    harness.until(asks('cut'));
+    const { run, playhead } = harness.state();
     for (const mode of ['cp', 'ap', 'tunable'] as const) {
       const simulation = createSimulation({ ...run, mode });
       simulation.runUntil(playhead);
@@ -227,27 +227,27 @@ describe('beat by beat, on the pinned seed', () => {
   });
 });
 
-describe('hands that do something else', () => {
-  test('a stroke that does not part the phones is told so, and the beat stays', () => {
-    const theatre = openTheatre();
-    theatre.until(asks('cut'));
+describe('user input during the opening', () => {
+  test('a cut that does not separate the phones is refused with a notice', () => {
+    const harness = openAppHarness();
+    harness.until(asks('cut'));
     for (const fibres of [['harbour'], ['western-line', 'airoli']]) {
-      theatre.app.actions.dismissNotice();
-      theatre.app.actions.cut(fibres);
-      for (let i = 0; i < 30; i++) theatre.frame();
-      expect(theatre.state()).toMatchObject({ asked: 'cut', notice: { key: 'otherStroke' } });
-      expect(theatre.state().slice.cuts).toEqual({});
+      harness.app.actions.dismissNotice();
+      harness.app.actions.cut(fibres);
+      for (let i = 0; i < 30; i++) harness.frame();
+      expect(harness.state()).toMatchObject({ asked: 'cut', notice: { key: 'otherStroke' } });
+      expect(harness.state().slice.cuts).toEqual({});
     }
   });
 
-  test('another stroke with Asha among two works, and the facts say which sides it made', () => {
-    const theatre = openTheatre();
-    theatre.until(asks('cut'));
-    // Nariman Point and Vashi against the rest.
-    theatre.app.actions.cut(['coast-road', 'dadar-sion-rail', 'sion-panvel-bridge', 'airoli']);
-    theatre.until(beat('parted'));
-    playThrough(theatre, asks('rule'));
-    const facts = factsOf(theatre.state());
+  test('a different cut with Asha in the minority is accepted, and the facts record its sides', () => {
+    const harness = openAppHarness();
+    harness.until(asks('cut'));
+    // Separates Nariman Point and Vashi from the rest.
+    harness.app.actions.cut(['coast-road', 'dadar-sion-rail', 'sion-panvel-bridge', 'airoli']);
+    harness.until(beat('parted'));
+    playThrough(harness, asks('rule'));
+    const facts = factsOf(harness.state());
     expect(facts.cut).toBeNull();
     expect(facts.leaderGroup).toBe('worli+bkc+andheri');
     expect(facts.asha?.outcome).not.toBe('ok');
@@ -255,33 +255,33 @@ describe('hands that do something else', () => {
     expect(facts.oneStory).toBe(true);
   });
 
-  test('left alone for 8 s it asks again; neither repair nor end card comes by itself', () => {
-    const theatre = openTheatre();
-    theatre.until(asks('cut'));
-    theatre.until((state) => state.nudge, 8100);
-    for (let i = 0; i < 3000; i++) theatre.frame();
-    expect(theatre.state()).toMatchObject({ beat: 'cut', nudge: true });
-    theatre.app.actions.proceed();
-    theatre.frame();
-    expect(theatre.state().nudge).toBe(false);
+  test('after 8 s without input the prompt repeats, and the opening never advances by itself', () => {
+    const harness = openAppHarness();
+    harness.until(asks('cut'));
+    harness.until((state) => state.nudge, 8100);
+    for (let i = 0; i < 3000; i++) harness.frame();
+    expect(harness.state()).toMatchObject({ beat: 'cut', nudge: true });
+    harness.app.actions.proceed();
+    harness.frame();
+    expect(harness.state().nudge).toBe(false);
     const leaveAlone = (): void => {
-      for (let i = 0; i < 3000; i++) theatre.frame();
+      for (let i = 0; i < 3000; i++) harness.frame();
     };
-    playThrough(theatre, asks('repair'));
+    playThrough(harness, asks('repair'));
     leaveAlone();
-    expect(theatre.state()).toMatchObject({ asked: 'repair', nudge: true });
-    expect(theatre.state().slice.groups.length).toBe(2);
-    theatre.app.actions.proceed();
-    theatre.until(asks('next'));
+    expect(harness.state()).toMatchObject({ asked: 'repair', nudge: true });
+    expect(harness.state().slice.groups.length).toBe(2);
+    harness.app.actions.proceed();
+    harness.until(asks('next'));
     leaveAlone();
-    expect(theatre.state()).toMatchObject({ beat: 'settled', asked: 'next' });
-    theatre.app.actions.proceed();
-    theatre.until(asks('doors'));
+    expect(harness.state()).toMatchObject({ beat: 'settled', asked: 'next' });
+    harness.app.actions.proceed();
+    harness.until(asks('doors'));
   });
 
-  test('in front of a hall nothing advances by itself, and its end leads back as well', () => {
-    const theatre = openTheatre();
-    const { app, state, until, frame } = theatre;
+  test('in presenter view nothing advances automatically, and undo goes back from the end card', () => {
+    const harness = openAppHarness();
+    const { app, state, until, frame } = harness;
     const leaveAlone = (): void => {
       for (let i = 0; i < 1000; i++) frame();
     };
@@ -289,7 +289,7 @@ describe('hands that do something else', () => {
     until(asks('next'));
     leaveAlone();
     expect(state()).toMatchObject({ beat: 'hello', asked: 'next' });
-    playThrough(theatre, asks('repair'));
+    playThrough(harness, asks('repair'));
     leaveAlone();
     expect(state()).toMatchObject({ beat: 'repair', asked: 'repair' });
     app.actions.proceed();
@@ -303,22 +303,22 @@ describe('hands that do something else', () => {
     expect(state().beat).toBe('settled');
   });
 
-  test('in front of a hall each press leads one text on, and undo one back', () => {
-    const theatre = openTheatre();
-    const { app, state, until } = theatre;
+  test('in presenter view each press advances one caption, and undo goes back one', () => {
+    const harness = openAppHarness();
+    const { app, state, until } = harness;
     app.store.setState({ led: true });
     const shown = () => {
       until(({ asked }) => asked !== null);
-      // Nothing goes on by itself; the way back is here soon.
-      for (let i = 0; i < 40; i++) theatre.frame();
+      // Lets pending frames arrive; the opening does not advance meanwhile.
+      for (let i = 0; i < 40; i++) harness.frame();
       const { beat, asked, mode, playhead, slice } = state();
       const cuts = Object.keys(slice.cuts).length;
-      return { beat, asked, mode, playhead, cuts, signs: signs(theatre) };
+      return { beat, asked, mode, playhead, cuts, signs: signs(harness) };
     };
     const texts = [shown()];
     while (state().asked !== 'doors') {
       app.actions.proceed();
-      theatre.frame();
+      harness.frame();
       texts.push(shown());
     }
     expect(texts.map((text) => text.beat).join(' ')).toBe(
@@ -326,70 +326,69 @@ describe('hands that do something else', () => {
     );
     for (const text of texts.slice(0, -1).toReversed()) {
       app.actions.undo();
-      theatre.frame();
+      harness.frame();
       expect(shown()).toEqual(text);
     }
     expect(state().canUndo).toBe(false);
   });
 
-  test('undo asks for the last gesture again', () => {
-    const theatre = openTheatre();
-    playThrough(theatre, asks('rule'));
-    const { undo, proceed } = theatre.app.actions;
+  test('undo returns to the previous prompt', () => {
+    const harness = openAppHarness();
+    playThrough(harness, asks('rule'));
+    const { undo, proceed } = harness.app.actions;
     const settle = (): void => {
-      for (let i = 0; i < 30; i++) theatre.frame();
+      for (let i = 0; i < 30; i++) harness.frame();
     };
     proceed();
-    theatre.until(beat('verdict'));
+    harness.until(beat('verdict'));
     undo();
-    theatre.until((state) => state.asked === 'rule' && state.mode === 'cp');
+    harness.until((state) => state.asked === 'rule' && state.mode === 'cp');
     settle();
     undo();
-    theatre.until((state) => state.asked === 'pay' && state.slice.operations.length === 2);
+    harness.until((state) => state.asked === 'pay' && state.slice.operations.length === 2);
     settle();
     undo();
-    theatre.until((state) => state.asked === 'cut' && state.slice.groups.length === 1);
-    expect(theatre.state().canUndo).toBe(false);
-    expect(playThrough(theatre)).toEqual(BEATS.slice(BEATS.indexOf('cut')));
+    harness.until((state) => state.asked === 'cut' && state.slice.groups.length === 1);
+    expect(harness.state().canUndo).toBe(false);
+    expect(playThrough(harness)).toEqual(BEATS.slice(BEATS.indexOf('cut')));
   });
 
-  test('skip, start again, and a pause', () => {
-    const theatre = openTheatre();
-    playThrough(theatre, asks('rule'));
-    theatre.app.actions.startAgain();
-    theatre.until(asks('cut'));
-    expect(theatre.state().slice.operations.length).toBe(2);
-    theatre.app.actions.proceed();
-    theatre.app.actions.play(false);
-    for (let i = 0; i < 600; i++) theatre.frame();
-    expect(theatre.state().beat).toBe('parted');
-    theatre.app.actions.skipOpening();
-    theatre.until((state) => state.beat === null && state.slice.operations.length === 0);
-    expect(theatre.state()).toMatchObject({ mode: 'cp', playing: true });
+  test('can restart, pause and skip the opening', () => {
+    const harness = openAppHarness();
+    playThrough(harness, asks('rule'));
+    harness.app.actions.startAgain();
+    harness.until(asks('cut'));
+    expect(harness.state().slice.operations.length).toBe(2);
+    harness.app.actions.proceed();
+    harness.app.actions.play(false);
+    for (let i = 0; i < 600; i++) harness.frame();
+    expect(harness.state().beat).toBe('parted');
+    harness.app.actions.skipOpening();
+    harness.until((state) => state.beat === null && state.slice.operations.length === 0);
+    expect(harness.state()).toMatchObject({ mode: 'cp', playing: true });
   });
 });
 
-/** 12 here, 50 in `prove`. */
 const SEEDS = process.env['PROVE'] ? 50 : 12;
 
-test(`over ${SEEDS} seeds the claims hold, or the facts that choose other words say how they differ`, () => {
+test(`the opening’s claims hold and its recorded facts match the run over ${SEEDS} seeds`, () => {
   let exact = 0;
-  const theatre = openTheatre({ frameMs: 90 });
+  const harness = openAppHarness({ frameMs: 90 });
   const seeds = new Set<number>();
   for (let count = 0; count < SEEDS; count++) {
-    theatre.app.actions.anotherSeed();
-    theatre.frame();
-    seeds.add(theatre.state().run.seed);
-    expect(playThrough(theatre)).toEqual(BEATS);
-    const facts = factsOf(theatre.state());
-    const { slice } = theatre.state();
+    harness.app.actions.anotherSeed();
+    harness.frame();
+    seeds.add(harness.state().run.seed);
+    expect(playThrough(harness)).toEqual(BEATS);
+    const facts = factsOf(harness.state());
+    const { slice } = harness.state();
     expect(slice.verdict === 'violated').toBe(facts.contradiction !== null);
     expect(facts.asha?.outcome).not.toBe('ok');
     expect(facts.oneStory).toBe(true);
     expect(facts.ashaAgain?.outcome).toBe('ok');
     expect(facts.raviAgain?.outcome).toBe('ok');
     expect(facts.contradiction).toMatchObject({ kind: 'fork', cause: { kind: 'cut' } });
-    expect(facts.settled).toBe(signs(theatre)[0]);
+    expect(facts.settled).toBe(signs(harness)[0]);
     expect(facts.lost !== null).toBe(slice.lostWrites.length > 0);
     if (facts.leaderGroup === 'north' && facts.ravi?.outcome === 'ok') exact++;
   }
@@ -398,6 +397,6 @@ test(`over ${SEEDS} seeds the claims hold, or the facts that choose other words 
   expect(exact).toBeGreaterThan(0.3 * SEEDS);
 });
 
-test('the pinned seed is the first thing said about the run', () => {
-  expect(openTheatre().state().run.seed).toBe(OPENING_SEED);
+test('a fresh app starts with the opening’s pinned seed', () => {
+  expect(openAppHarness().state().run.seed).toBe(OPENING_SEED);
 });

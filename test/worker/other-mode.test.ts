@@ -1,17 +1,17 @@
-/** The dashed series: the run on screen under the other mode. And the charts of a run that is being replayed. */
+/** The charts' dashed series (the same run under the other mode), and the charts during a replay. */
 import { describe, expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Mode, Run, Scenario } from '../../src/engine/index.ts';
 import { encodeLink } from '../../src/share/link.ts';
-import type { Link } from '../../src/share/link.ts';
-import { lookingAt, sights } from '../../src/store/run/looked.ts';
-import { ruleNow } from '../../src/store/run/main-service.ts';
+import type { LinkContent } from '../../src/share/link.ts';
+import { withFocus, focusOptions } from '../../src/store/run/focus.ts';
+import { currentMode } from '../../src/store/run/main-service.ts';
 import { switched } from '../../src/store/run/tuning.ts';
 import type { Metrics, State } from '../../src/store/state/state.ts';
 import { measureMetrics, metricsOf } from '../../src/worker/run/metrics.ts';
 import { ms, runOf } from '../engine/runs.ts';
-import { openTheatre } from './theatre.ts';
-import type { Theatre, TheatreOptions } from './theatre.ts';
+import { openAppHarness } from './app-harness.ts';
+import type { AppHarness, AppHarnessOptions } from './app-harness.ts';
 
 const AT = ms(5000);
 const ISLAND = ['mahim-causeway', 'dadar-sion-rail', 'harbour'];
@@ -30,75 +30,78 @@ const RUN = withClients(12, { interventions: [{ kind: 'cut', at: ms(3000), fibre
 const isShown = ({ replaying, rewinding, slice, playhead }: State): boolean =>
   replaying === null && !rewinding && slice.time === playhead;
 
-function fragmentOf(link: Partial<Link>): string {
+function fragmentOf(link: Partial<LinkContent>): string {
   const encoded = encodeLink({ run: RUN, playhead: AT, ...link });
   if (!encoded.ok) throw new Error(encoded.problem.kind);
   return encoded.value;
 }
 
-function open(link: Partial<Link> = {}, options: TheatreOptions = {}): Theatre {
-  const theatre = openTheatre({ fragment: fragmentOf(link), device: LAPTOP, ...options });
-  theatre.until((state) => isShown(state) && state.playhead === (link.playhead ?? AT));
-  return theatre;
+function open(link: Partial<LinkContent> = {}, options: AppHarnessOptions = {}): AppHarness {
+  const harness = openAppHarness({ fragment: fragmentOf(link), device: LAPTOP, ...options });
+  harness.until((state) => isShown(state) && state.playhead === (link.playhead ?? AT));
+  return harness;
 }
 
-function rest({ frame }: Theatre, frames = 40): void {
+function rest({ frame }: AppHarness, frames = 40): void {
   for (let i = 0; i < frames; i++) frame();
 }
 
 function metricsAlone(run: Run, time: number, shown?: Scenario['shown']): Metrics {
   const simulation = createSimulation(run);
   simulation.runUntil(time);
-  return measureMetrics(simulation, lookingAt(simulation.scenario, shown));
+  return measureMetrics(simulation, withFocus(simulation.scenario, shown));
 }
 
-/** Whatever is drawn dashed is what one press on that mode would show, at its own moment. */
+/** Asserts that the dashed series matches a standalone run of the other mode at the series' time. */
 function expectOwnRun({ otherMode, run, parked, scenario }: State): void {
   if (!otherMode) return;
   const other = switched(run, otherMode.mode, parked, scenario.shown).run;
   expect(otherMode.metrics).toEqual(metricsAlone(other, otherMode.metrics.time, scenario.shown));
 }
 
-/** Checks every frame until the other mode has come to the playhead. */
-function expectToFollow(theatre: Theatre, mode: Mode): void {
+/** Checks 60 frames, then asserts that the other mode's series has reached the playhead. */
+function expectToFollow(harness: AppHarness, mode: Mode): void {
   let checked: State | undefined;
   for (let i = 0; i < 60; i++) {
-    const state = theatre.state();
+    const state = harness.state();
     if (state.otherMode !== checked?.otherMode || state.run !== checked.run) expectOwnRun(state);
     checked = state;
-    theatre.frame();
+    harness.frame();
   }
-  const state = theatre.state();
+  const state = harness.state();
   expect(state.otherMode).toMatchObject({ mode, metrics: { time: state.playhead } });
   expectOwnRun(state);
 }
 
-describe('the other mode', () => {
+describe('the other mode’s dashed series', () => {
   test.each<[string, Mode, Mode]>([
     ['mumbai', 'cp', 'ap'],
     ['mumbai', 'ap', 'cp'],
     ['mumbai', 'tunable', 'cp'],
     ['india', 'cp', 'ap'],
-  ])('on %s under %s is %s, and is what a press on it shows', (scenario, mode, other) => {
-    const theatre = open({
-      run: scenario === 'india' ? withClients(12, { scenario }) : { ...RUN, mode },
-    });
-    expectToFollow(theatre, other);
-    const [own, drawn] = [metricsOf(theatre.state().slice), theatre.state().otherMode!.metrics];
-    expect(drawn).not.toEqual(own);
-    theatre.app.actions.setMode(other);
-    expect(metricsOf(theatre.state().slice)).toEqual(drawn);
-    // The two change places, without a frame in which one is missing.
-    if (mode !== 'tunable') expect(theatre.state().otherMode).toEqual({ mode, metrics: own });
-  });
+  ])(
+    'on %s under %s shows %s, matching the charts after switching to that mode',
+    (scenario, mode, other) => {
+      const harness = open({
+        run: scenario === 'india' ? withClients(12, { scenario }) : { ...RUN, mode },
+      });
+      expectToFollow(harness, other);
+      const [own, drawn] = [metricsOf(harness.state().slice), harness.state().otherMode!.metrics];
+      expect(drawn).not.toEqual(own);
+      harness.app.actions.setMode(other);
+      expect(metricsOf(harness.state().slice)).toEqual(drawn);
+      // The two series swap at once, with no frame in which either is missing.
+      if (mode !== 'tunable') expect(harness.state().otherMode).toEqual({ mode, metrics: own });
+    },
+  );
 
-  test.each<[string, Partial<Link>, TheatreOptions]>([
+  test.each<[string, Partial<LinkContent>, AppHarnessOptions]>([
     ['for a link', {}, {}],
     ['for a locked link', { lock: 'play' }, {}],
     ['within another page', {}, { embedded: true }],
     ['on one core', {}, { device: { hardwareConcurrency: 1 } }],
     ['at ten frames a second', {}, { frameMs: 100 }],
-  ])('is there within the first second %s, and keeps up', (_, link, options) => {
+  ])('appears within a second %s and keeps up with playback', (_, link, options) => {
     const { app, state, until } = open({ ...link, playhead: ms(1000) }, options);
     app.actions.setSpeed(1);
     app.actions.play(true);
@@ -110,16 +113,16 @@ describe('the other mode', () => {
     expectOwnRun(state());
   });
 
-  test('is there in a fresh playground, and not in the opening', () => {
-    const theatre = openTheatre({ device: LAPTOP });
-    rest(theatre);
-    expect(theatre.state().otherMode).toBeNull();
-    expect(theatre.workersOpened()).toBe(1);
-    theatre.app.actions.skipOpening();
-    theatre.until(({ otherMode }) => otherMode?.mode === 'ap', 600);
+  test('appears in free play but not during the opening', () => {
+    const harness = openAppHarness({ device: LAPTOP });
+    rest(harness);
+    expect(harness.state().otherMode).toBeNull();
+    expect(harness.workersOpened()).toBe(1);
+    harness.app.actions.skipOpening();
+    harness.until(({ otherMode }) => otherMode?.mode === 'ap', 600);
   });
 
-  test.each<[string, (theatre: Theatre) => void, Mode]>([
+  test.each<[string, (harness: AppHarness) => void, Mode]>([
     ['a seek back', ({ app }) => app.actions.look(ms(2000)), 'ap'],
     ['a seek ahead', ({ app }) => app.actions.look(ms(9000)), 'ap'],
     ['a repair', ({ app }) => app.actions.repairAll(), 'ap'],
@@ -129,17 +132,17 @@ describe('the other mode', () => {
     ['a press on Tunable', ({ app }) => app.actions.setMode('tunable'), 'cp'],
     ['another R', ({ app }) => app.actions.tune([R], 'tunable'), 'cp'],
     ['a new start', ({ app }) => app.actions.startAgain(), 'ap'],
-  ])('follows %s, and is never of the run before', (_, change, mode) => {
-    const theatre = open({}, { besideFrames: 2 });
-    rest(theatre);
-    change(theatre);
-    expectToFollow(theatre, mode);
+  ])('updates after %s and never shows the previous run', (_, change, mode) => {
+    const harness = open({}, { besideFrames: 2 });
+    rest(harness);
+    change(harness);
+    expectToFollow(harness, mode);
   });
 
-  test('stays drawn through an intervention, a press on Tunable and a change of R', () => {
-    const theatre = open();
-    rest(theatre);
-    const { actions, store } = theatre.app;
+  test('stays visible through an intervention, a switch to Tunable and a change of R', () => {
+    const harness = open();
+    rest(harness);
+    const { actions, store } = harness.app;
     for (const change of [
       actions.repairAll,
       () => actions.setMode('tunable'),
@@ -148,55 +151,55 @@ describe('the other mode', () => {
       change();
       for (let i = 0; i < 30; i++) {
         expect(store.getState().otherMode).not.toBeNull();
-        theatre.frame();
+        harness.frame();
       }
     }
   });
 
-  test('is the other one before and after a switch in mid-run', () => {
+  test('shows the opposite of the current mode before and after a mid-run switch', () => {
     const interventions = [{ kind: 'switch', at: ms(3000), service: 'main', mode: 'ap' } as const];
-    const theatre = open({ run: { ...RUN, interventions } });
-    expect(ruleNow(theatre.state())).toBe('ap');
-    expectToFollow(theatre, 'cp');
-    theatre.app.actions.look(ms(2000));
-    expectToFollow(theatre, 'ap');
+    const harness = open({ run: { ...RUN, interventions } });
+    expect(currentMode(harness.state())).toBe('ap');
+    expectToFollow(harness, 'cp');
+    harness.app.actions.look(ms(2000));
+    expectToFollow(harness, 'ap');
   });
 
-  test('is about what is looked at', () => {
-    const theatre = open({ run: runOf({ scenario: 'trains' }) }, { besideFrames: 2 });
-    const all = sights(theatre.state().scenario);
+  test('follows the focused service and key', () => {
+    const harness = open({ run: runOf({ scenario: 'trains' }) }, { besideFrames: 2 });
+    const all = focusOptions(harness.state().scenario);
     expect(all.length).toBeGreaterThan(1);
     for (const { service, key, settings } of all) {
-      theatre.app.actions.lookAt({ service, key });
-      expectToFollow(theatre, settings.mode === 'cp' ? 'ap' : 'cp');
+      harness.app.actions.lookAt({ service, key });
+      expectToFollow(harness, settings.mode === 'cp' ? 'ap' : 'cp');
     }
   });
 
-  test('comes back when its worker dies', () => {
-    const theatre = open();
-    rest(theatre);
-    theatre.breakLine();
-    theatre.app.actions.look(ms(4000));
-    expectToFollow(theatre, 'ap');
-    expect(theatre.state().notice?.key).not.toBe('workerReplaced');
+  test('recovers silently when its worker dies', () => {
+    const harness = open();
+    rest(harness);
+    harness.breakLine();
+    harness.app.actions.look(ms(4000));
+    expectToFollow(harness, 'ap');
+    expect(harness.state().notice?.key).not.toBe('workerReplaced');
   });
 
-  test('is tried again when its code did not come over the network', async () => {
+  test('retries after its code fails to download', async () => {
     let isOnline = false;
     const fetchJudged = () =>
       isOnline ? Promise.resolve(createSimulation) : Promise.reject(new Error('offline'));
-    const theatre = open({ run: runOf({ scenario: 'mumbai' }) }, { fetchJudged });
+    const harness = open({ run: runOf({ scenario: 'mumbai' }) }, { fetchJudged });
     const pass = async (seconds: number): Promise<void> => {
-      for (let i = 0; i < 10 * seconds; i++) await Promise.resolve(theatre.frame(100));
+      for (let i = 0; i < 10 * seconds; i++) await Promise.resolve(harness.frame(100));
     };
     await pass(2);
-    expect(theatre.state()).toMatchObject({ otherMode: null, notice: null });
+    expect(harness.state()).toMatchObject({ otherMode: null, notice: null });
     isOnline = true;
     await pass(12);
-    expect(theatre.state().otherMode).toMatchObject({ mode: 'ap', metrics: { time: AT } });
+    expect(harness.state().otherMode).toMatchObject({ mode: 'ap', metrics: { time: AT } });
   });
 
-  test('is kept with heavy traffic on two cores, but not on one', () => {
+  test('is computed under heavy traffic on two cores, but not on one', () => {
     const link = { run: withClients(200), playhead: ms(1500) };
     expectToFollow(open(link), 'ap');
     const single = open(link, { device: { hardwareConcurrency: 1 } });
@@ -204,7 +207,7 @@ describe('the other mode', () => {
     expect(single.state().otherMode).toBeNull();
   });
 
-  test.each<[string, (theatre: Theatre) => void]>([
+  test.each<[string, (harness: AppHarness) => void]>([
     [
       'side by side',
       ({ app }) => app.actions.compare([{ run: { ...RUN, mode: 'ap' }, parked: [] }]),
@@ -214,20 +217,20 @@ describe('the other mode', () => {
     ['on the page of upi', ({ app }) => app.actions.openStage('upi')],
     ['on the page of paytm', ({ app }) => app.actions.openStage('paytm')],
   ])('is not drawn %s', (_, enter) => {
-    const theatre = open();
-    rest(theatre);
-    enter(theatre);
-    expect(theatre.state().otherMode).toBeNull();
-    rest(theatre);
-    expect(theatre.state().otherMode).toBeNull();
+    const harness = open();
+    rest(harness);
+    enter(harness);
+    expect(harness.state().otherMode).toBeNull();
+    rest(harness);
+    expect(harness.state().otherMode).toBeNull();
   });
 
-  test('can be switched off, which is remembered and saves its worker', () => {
-    const theatre = open();
-    rest(theatre);
-    theatre.app.actions.setShowOtherMode(false);
-    expect(theatre.state().otherMode).toBeNull();
-    const again = open({}, { saved: theatre.saved });
+  test('can be switched off, which persists and avoids starting its worker', () => {
+    const harness = open();
+    rest(harness);
+    harness.app.actions.setShowOtherMode(false);
+    expect(harness.state().otherMode).toBeNull();
+    const again = open({}, { saved: harness.saved });
     rest(again);
     expect(again.state()).toMatchObject({ showOtherMode: false, otherMode: null });
     expect(again.workersOpened()).toBe(1);
@@ -235,14 +238,14 @@ describe('the other mode', () => {
     expectToFollow(again, 'ap');
   });
 
-  test('is on for whoever saved choices before it existed', () => {
+  test('is on by default for preferences saved by an older version', () => {
     const saved = new Map([['cap-local', '{"language":"hi","openingSeen":true}']]);
     expect(open({}, { saved }).state()).toMatchObject({ language: 'hi', showOtherMode: true });
   });
 });
 
-describe('a run that is replayed', () => {
-  /** A worker that needs about two seconds for the run, on a device that prefetches nothing. */
+describe('a replayed run', () => {
+  /** A worker that takes about 2 s to replay the run, on a device with prefetching off. */
   const SLOW = {
     lookMs: 0.2,
     mailsPerFrame: 3,
@@ -250,9 +253,9 @@ describe('a run that is replayed', () => {
   };
   const FAR = ms(15_000);
 
-  function expectToFill(theatre: Theatre): void {
+  function expectToFill(harness: AppHarness): void {
     const seen: Metrics[] = [];
-    const screenMs = theatre.until((state) => {
+    const screenMs = harness.until((state) => {
       const metrics = state.replayed?.metrics;
       if (metrics && metrics !== seen.at(-1)) seen.push(metrics);
       return seen.length > 0 && state.replayed === null;
@@ -260,70 +263,70 @@ describe('a run that is replayed', () => {
     const times = seen.map(({ time }) => time);
     expect(times).toEqual(times.toSorted((a, b) => a - b));
     expect(seen.length).toBeGreaterThanOrEqual(Math.max(3, Math.floor(screenMs / 200)));
-    const { run, slice } = theatre.state();
+    const { run, slice } = harness.state();
     expect(seen[1]).toEqual(metricsAlone(run, times[1]!));
-    // Its measuring has not changed the run.
+    // Measuring during the replay must not change the run.
     expect(metricsOf(slice)).toEqual(metricsAlone(run, FAR));
   }
 
-  test('fills the charts five times a second, for a link, a mode and other settings', () => {
-    const theatre = openTheatre({ fragment: fragmentOf({ playhead: FAR }), ...SLOW });
-    expectToFill(theatre);
-    theatre.app.actions.setMode('tunable');
-    expect(theatre.state()).toMatchObject({ mode: 'tunable', rewinding: false });
-    expectToFill(theatre);
-    theatre.app.actions.tune([R]);
-    expect(theatre.state().rewinding).toBe(false);
-    expectToFill(theatre);
+  test('updates the charts five times a second after opening a link or changing mode or settings', () => {
+    const harness = openAppHarness({ fragment: fragmentOf({ playhead: FAR }), ...SLOW });
+    expectToFill(harness);
+    harness.app.actions.setMode('tunable');
+    expect(harness.state()).toMatchObject({ mode: 'tunable', rewinding: false });
+    expectToFill(harness);
+    harness.app.actions.tune([R]);
+    expect(harness.state().rewinding).toBe(false);
+    expectToFill(harness);
   });
 
-  test('gives way at once to the next mode that is pressed', () => {
-    const theatre = open({ playhead: FAR }, SLOW);
-    theatre.app.actions.setMode('ap');
-    theatre.until(({ replayed }) => replayed !== null);
-    theatre.app.actions.setMode('tunable');
-    expect(theatre.state()).toMatchObject({ mode: 'tunable', replayed: null });
-    expectToFill(theatre);
+  test('is abandoned at once when another mode is chosen', () => {
+    const harness = open({ playhead: FAR }, SLOW);
+    harness.app.actions.setMode('ap');
+    harness.until(({ replayed }) => replayed !== null);
+    harness.app.actions.setMode('tunable');
+    expect(harness.state()).toMatchObject({ mode: 'tunable', replayed: null });
+    expectToFill(harness);
   });
 
-  test('is rewound on screen only without traffic', () => {
-    const theatre = open({ run: withClients(0) }, SLOW);
-    theatre.app.actions.setMode('ap');
-    expect(theatre.state().rewinding).toBe(true);
+  test('shows the rewind animation if there is no traffic', () => {
+    const harness = open({ run: withClients(0) }, SLOW);
+    harness.app.actions.setMode('ap');
+    expect(harness.state().rewinding).toBe(true);
   });
 
-  test.each<[string, (theatre: Theatre) => void]>([
+  test.each<[string, (harness: AppHarness) => void]>([
     ['a prefetched mode', ({ app }) => app.actions.setMode('ap')],
     ['another mode', ({ app }) => app.actions.setMode('tunable')],
     ['other settings', ({ app }) => app.actions.tune([R], 'tunable')],
     ['another seed', ({ app }) => app.actions.anotherSeed()],
     ['other traffic', ({ app }) => app.actions.refit('crowd.size', 4)],
-  ])('keeps its timeline when %s is chosen in the past, undone and redone', (_, change) => {
-    const theatre = open();
-    theatre.app.actions.look(ms(2000));
-    rest(theatre);
+  ])('keeps its timeline length when %s is chosen in the past, undone and redone', (_, change) => {
+    const harness = open();
+    harness.app.actions.look(ms(2000));
+    rest(harness);
     for (const step of [
-      () => change(theatre),
-      theatre.app.actions.undo,
-      theatre.app.actions.redo,
+      () => change(harness),
+      harness.app.actions.undo,
+      harness.app.actions.redo,
     ]) {
-      const { run } = theatre.state();
+      const { run } = harness.state();
       step();
-      rest(theatre);
-      expect(theatre.state().run).not.toEqual(run);
-      expect(theatre.state()).toMatchObject({ playhead: ms(2000), frontier: AT });
+      rest(harness);
+      expect(harness.state().run).not.toEqual(run);
+      expect(harness.state()).toMatchObject({ playhead: ms(2000), frontier: AT });
     }
   });
 
-  test('has its timeline again when a new start is undone', () => {
-    const theatre = open();
-    theatre.app.actions.look(ms(2000));
-    rest(theatre);
-    theatre.app.actions.startAgain();
-    rest(theatre);
-    expect(theatre.state().frontier).toBeLessThan(ms(2000));
-    theatre.app.actions.undo();
-    rest(theatre);
-    expect(theatre.state()).toMatchObject({ playhead: ms(2000), frontier: AT });
+  test('gets its timeline length back when a restart is undone', () => {
+    const harness = open();
+    harness.app.actions.look(ms(2000));
+    rest(harness);
+    harness.app.actions.startAgain();
+    rest(harness);
+    expect(harness.state().frontier).toBeLessThan(ms(2000));
+    harness.app.actions.undo();
+    rest(harness);
+    expect(harness.state()).toMatchObject({ playhead: ms(2000), frontier: AT });
   });
 });

@@ -1,15 +1,15 @@
-/** Payments between banks on screen: two services keep something by one name, each in its own way. */
+/** The payment switch and the bank store different datatypes under the same key. */
 import { expect, test } from 'vitest';
 import { ENGINE_REVISION, createSimulation } from '../../src/engine/index.ts';
 import type { Run } from '../../src/engine/index.ts';
 import { upi } from '../../src/engine/systems/upi/scenario.ts';
 import { RunHost } from '../../src/worker/run/run-host.ts';
-import { tapeOf } from './hands.ts';
+import { checkpointAt } from './opening-run.ts';
 
 const SECOND = 1_000_000;
 const ADDRESS = 'bank-mumbai:meera';
 
-test('the switch shows what was asked, and the bank no list', () => {
+test('only the switch’s replicas display a payment list, not the bank’s', () => {
   const run: Run = {
     scenario: upi,
     settings: [],
@@ -32,7 +32,7 @@ test('the switch shows what was asked, and the bank no list', () => {
     ],
     engineRevision: ENGINE_REVISION,
   };
-  const host = new RunHost(tapeOf(run), { createSimulation, wallMs: () => 0 });
+  const host = new RunHost(checkpointAt(run), { createSimulation, wallMs: () => 0 });
   host.work(50);
   const { slice } = host.frame(2 * SECOND, Infinity);
   const signs = slice?.signs ?? [];

@@ -1,22 +1,22 @@
-/** The other modes are simulated before they are asked for: the very run, and only where that costs nobody anything. */
+/** Prefetched modes must match runs simulated on demand, and run only when resources allow. */
 import { describe, expect, test } from 'vitest';
 import { MODES, createSimulation } from '../../src/engine/index.ts';
 import type { Mode, Run, Simulation } from '../../src/engine/index.ts';
 import { decodeLink, encodeLink } from '../../src/share/link.ts';
-import { Thrift } from '../../src/store/beside/thrift.ts';
-import type { Device } from '../../src/store/beside/thrift.ts';
+import { PowerBudget } from '../../src/store/compare/power-budget.ts';
+import type { Device } from '../../src/store/compare/power-budget.ts';
 import type { State } from '../../src/store/state/state.ts';
 import { takeInspection } from '../../src/worker/run/inspection.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
 import { ms, runOf } from '../engine/runs.ts';
-import { openTheatre } from './theatre.ts';
-import type { TheatreOptions } from './theatre.ts';
+import { openAppHarness } from './app-harness.ts';
+import type { AppHarnessOptions } from './app-harness.ts';
 
 const AT = ms(6000);
 const RUN = runOf({ scenario: 'mumbai', mode: 'cp', settings: [{ path: 'crowd.size', value: 4 }] });
 const ISLAND = ['mahim-causeway', 'dadar-sion-rail', 'harbour'];
 const LAPTOP: Device = { hardwareConcurrency: 2 };
-/** By this clock the run is worth prefetching, and too short for an understudy. */
+/** With this clock the run is slow enough to prefetch but too short for a standby worker. */
 const LOOK_MS = 0.2;
 const SAVING: Device = { ...LAPTOP, connection: { saveData: true } };
 
@@ -28,11 +28,11 @@ const onBattery = (battery: { charging: boolean; level: number }): Device => ({
 const isShown = ({ replaying, rewinding, slice, playhead }: State): boolean =>
   replaying === null && !rewinding && slice.time === playhead;
 
-function openAtRest(options: TheatreOptions = {}, playhead = AT) {
+function openAtRest(options: AppHarnessOptions = {}, playhead = AT) {
   const link = encodeLink({ run: RUN, playhead });
-  /** The mode of each run that was begun at time 0. */
+  /** The mode of each simulation created from time 0. */
   const begun: (Mode | undefined)[] = [];
-  const theatre = openTheatre({
+  const harness = openAppHarness({
     fragment: link.ok ? link.value : '',
     device: LAPTOP,
     lookMs: LOOK_MS,
@@ -43,16 +43,16 @@ function openAtRest(options: TheatreOptions = {}, playhead = AT) {
     ...options,
   });
   const rest = (frames = 100, elapsedMs?: number): void => {
-    for (let i = 0; i < frames; i++) theatre.frame(elapsedMs);
+    for (let i = 0; i < frames; i++) harness.frame(elapsedMs);
   };
-  /** Screen time from the press to the new picture. */
+  /** Selects a mode and returns the wall time until it is displayed. */
   const choose = (mode: Mode): number => {
-    const before = theatre.state().slice.traceHash;
-    theatre.app.actions.setMode(mode);
-    return theatre.until((state) => isShown(state) && state.slice.traceHash !== before);
+    const before = harness.state().slice.traceHash;
+    harness.app.actions.setMode(mode);
+    return harness.until((state) => isShown(state) && state.slice.traceHash !== before);
   };
-  theatre.until((state) => isShown(state) && state.playhead === playhead);
-  return { ...theatre, begun, rest, choose };
+  harness.until((state) => isShown(state) && state.playhead === playhead);
+  return { ...harness, begun, rest, choose };
 }
 
 function alone(run: Run, time: number): Simulation {
@@ -61,18 +61,18 @@ function alone(run: Run, time: number): Simulation {
   return simulation;
 }
 
-/** A device that saves power draws no other mode. */
+/** Ignores `otherMode`, which a data-saving device does not compute. */
 const ownState = (state: State): State => ({ ...state, otherMode: null });
 
-/** All that the page knows of the moment is what a simulation by itself gives. */
+/** Asserts that the displayed summary matches a standalone simulation. */
 function expectExact({ run, playhead, slice }: State): void {
   expect(slice).toEqual(takeSlice(alone(run, playhead), run));
 }
 
 describe('a prefetched mode', () => {
-  test('is there with the press, and the page is as if it had waited', () => {
+  test('appears instantly and gives the same state as simulating on demand', () => {
     const [prefetching, waiting] = [openAtRest(), openAtRest({ device: SAVING })];
-    for (const theatre of [prefetching, waiting]) theatre.rest();
+    for (const harness of [prefetching, waiting]) harness.rest();
     expect(prefetching.begun).toEqual(MODES);
     expect(waiting.begun).toEqual(['cp']);
     expect(prefetching.choose('ap')).toBe(0);
@@ -83,7 +83,7 @@ describe('a prefetched mode', () => {
     expect(prefetching.begun).toEqual(MODES);
   });
 
-  test('is painted before anything else is done, and is not drawn a second time', () => {
+  test('is painted before the link and workers are updated, and is not rendered twice', () => {
     const posted: string[] = [];
     const { app, state, rest, address } = openAtRest({ onPost: ({ type }) => posted.push(type) });
     rest();
@@ -102,7 +102,7 @@ describe('a prefetched mode', () => {
     expect(state().slice).toBe(slice);
   });
 
-  test('is there with the press each time, and at once again in the next frames', () => {
+  test('appears instantly on repeated switches and within 64 ms on back-to-back switches', () => {
     const { state, rest, choose, begun } = openAtRest();
     for (const mode of ['ap', 'cp', 'tunable', 'ap', 'tunable', 'cp', 'ap'] as const) {
       rest();
@@ -116,24 +116,24 @@ describe('a prefetched mode', () => {
     expect(begun).toEqual(MODES);
   });
 
-  test.each<[string, (theatre: ReturnType<typeof openAtRest>) => void]>([
+  test.each<[string, (harness: ReturnType<typeof openAtRest>) => void]>([
     ['cuts', ({ app }) => app.actions.cut(ISLAND)],
     ['looks back', ({ app }) => app.actions.look(ms(2000))],
     ['takes it back', ({ app }) => app.actions.undo()],
     ['takes another seed', ({ app }) => app.actions.anotherSeed()],
-  ])('is like one that was waited for to a hand that %s before it is painted', (_, act) => {
+  ])('matches an on-demand run if the user %s before it is painted', (_, act) => {
     const [prefetched, waited] = [LAPTOP, SAVING].map((device) => {
-      const theatre = openAtRest({ device });
-      theatre.rest();
-      theatre.choose('ap');
-      act(theatre);
-      theatre.rest(200);
-      return ownState(theatre.state());
+      const harness = openAtRest({ device });
+      harness.rest();
+      harness.choose('ap');
+      act(harness);
+      harness.rest(200);
+      return ownState(harness.state());
     });
     expect(prefetched).toEqual(waited);
   });
 
-  test('is not shown as it was at another moment', () => {
+  test('is not shown if it was prefetched for a different time', () => {
     const { app, state, until, rest, choose } = openAtRest({ besideFrames: 5 });
     rest();
     app.actions.look(ms(2000));
@@ -142,8 +142,8 @@ describe('a prefetched mode', () => {
     expectExact(state());
   });
 
-  test('is not shown as it was before a hand acted, however late its worker answers', () => {
-    // One of these presses falls between the new tape and the worker's answer to it.
+  test('is never shown without the latest intervention, however late its worker replies', () => {
+    // One of these delays falls between sending the new checkpoint and the worker's reply.
     for (let frames = 12; frames < 22; frames++) {
       const { app, state, until, rest } = openAtRest({ besideFrames: 2 });
       rest();
@@ -160,7 +160,7 @@ describe('a prefetched mode', () => {
     }
   });
 
-  test('tells a feed that is open', () => {
+  test('updates an open event log', () => {
     const { app, state, rest } = openAtRest();
     app.actions.openPanel('feed');
     rest();
@@ -181,7 +181,7 @@ describe('a prefetched mode', () => {
     expect(state().travels?.readings).toBeTruthy();
   });
 
-  test('gets an understudy in the place of that of the mode before', () => {
+  test('replaces the previous mode’s standby worker with its own', () => {
     const { rest, choose, workersLeft } = openAtRest({ lookMs: 1 });
     for (const mode of ['ap', 'cp'] as const) {
       rest(400);
@@ -191,7 +191,7 @@ describe('a prefetched mode', () => {
     }
   });
 
-  test('has its whole past to look at, and undo leads back at once', () => {
+  test('supports seeking through its past, and undo returns without a replay', () => {
     const { app, state, until, rest, choose, begun } = openAtRest();
     rest();
     choose('ap');
@@ -208,7 +208,7 @@ describe('a prefetched mode', () => {
     expect(begun).toEqual(MODES);
   });
 
-  test.each(['before', 'with'])('tells an inspector that is opened %s the press', (when) => {
+  test.each(['before', 'with'])('updates an inspector opened %s the mode change', (when) => {
     const { app, state, rest } = openAtRest();
     if (when === 'before') app.actions.openPanel('inspector');
     rest();
@@ -218,7 +218,7 @@ describe('a prefetched mode', () => {
     expect(state().inside).toEqual(takeInspection(alone({ ...RUN, mode: 'ap' }, AT)));
   });
 
-  test.each(['before', 'with'])('tells of the wallet that is looked at %s the press', (when) => {
+  test.each(['before', 'with'])('shows the key that was focused %s the mode change', (when) => {
     const sight = { service: 'main', key: 'family-1' };
     const [prefetched, waited] = [LAPTOP, SAVING].map((device) => {
       const { app, state, rest } = openAtRest({ device });
@@ -233,7 +233,7 @@ describe('a prefetched mode', () => {
   });
 
   test.each(['with the press', 'as it plays'])(
-    'that fails %s leads back to the mode before',
+    'that fails %s falls back to the previous mode',
     (when) => {
       let fails = false;
       const failing = (simulation: Simulation): Simulation => {
@@ -250,7 +250,7 @@ describe('a prefetched mode', () => {
       const { app, state, rest, until } = openAtRest({
         createSimulation: (run) => failing(createSimulation(run)),
       });
-      // An open inspector has the worker asked with the press.
+      // With the inspector open, the mode change queries the worker immediately.
       if (when === 'with the press') app.actions.openPanel('inspector');
       rest();
       fails = true;
@@ -262,7 +262,7 @@ describe('a prefetched mode', () => {
     },
   );
 
-  test('is kept up while the run plays', () => {
+  test('keeps up with the playhead during playback', () => {
     const { app, state, until, choose, begun } = openAtRest();
     app.actions.setSpeed(1);
     app.actions.play(true);
@@ -275,7 +275,7 @@ describe('a prefetched mode', () => {
   });
 
   test.each([0, 100])(
-    'forgets what a hand in its past made untrue, chosen %i frames later',
+    'is recomputed after an intervention in its past, when chosen %i frames later',
     (frames) => {
       const { app, state, until, rest, choose, begun } = openAtRest();
       rest();
@@ -293,7 +293,7 @@ describe('a prefetched mode', () => {
     },
   );
 
-  test('leaves its worker to the same mode of another system', () => {
+  test('reuses its worker after a seed change', () => {
     const { app, state, rest, choose, begun, workersOpened } = openAtRest();
     rest();
     app.actions.anotherSeed();
@@ -305,7 +305,7 @@ describe('a prefetched mode', () => {
     expect(begun).toEqual([...MODES, ...MODES]);
   });
 
-  test('that is not ready leaves the picture standing, tells how far it is, and can be cancelled', () => {
+  test('that is not ready keeps the old run on screen, reports progress and can be cancelled', () => {
     const { app, state, until, begun, address } = openAtRest({ mailsPerFrame: 2 });
     until(() => begun.length === 2, 2000);
     const { slice } = state();
@@ -320,7 +320,7 @@ describe('a prefetched mode', () => {
     expect(begun.filter((mode) => mode !== 'tunable')).toEqual(['cp', 'ap']);
   });
 
-  test('whose worker dies after it was chosen comes back like any other', () => {
+  test('recovers if its worker dies after it was chosen', () => {
     const { state, rest, choose, breakLine, until } = openAtRest();
     rest();
     choose('tunable');
@@ -330,7 +330,7 @@ describe('a prefetched mode', () => {
     expectExact(state());
   });
 
-  test('whose worker dies is not missed: the mode is simulated when it is chosen', () => {
+  test('is simulated on demand, without a notice, if its worker died earlier', () => {
     const { state, rest, choose, breakLine, workersLeft } = openAtRest();
     rest();
     breakLine();
@@ -341,7 +341,7 @@ describe('a prefetched mode', () => {
     expectExact(state());
   });
 
-  test('that fails is not tried again, nor drawn', () => {
+  test('that fails is neither retried nor drawn', () => {
     let tries = 0;
     const { state, rest, workersLeft } = openAtRest({
       createSimulation: (run) => {
@@ -355,19 +355,19 @@ describe('a prefetched mode', () => {
   });
 });
 
-describe('only the mode that is drawn is prefetched', () => {
-  test.each<[string, TheatreOptions]>([
+describe('limited prefetching', () => {
+  test.each<[string, AppHarnessOptions]>([
     ['at 30 frames a second', { frameMs: 33 }],
     ['of a run that takes no time', { lookMs: 0.01 }],
     ['within another page', { embedded: true }],
     ['on one core', { device: { hardwareConcurrency: 1 } }],
-  ])('%s', (_, options) => {
+  ])('prefetches only the dashed series’ mode %s', (_, options) => {
     const { rest, begun } = openAtRest(options);
     rest();
     expect(begun).toEqual(['cp', 'ap']);
   });
 
-  test('and the mode that is left for a third is not replayed to be drawn', () => {
+  test('reuses the previous mode’s run for the dashed series after switching to a third mode', () => {
     const { state, rest, choose, begun } = openAtRest({ lookMs: 0.01 });
     rest();
     choose('tunable');
@@ -384,25 +384,25 @@ describe('only the mode that is drawn is prefetched', () => {
     [4, 500, 50_000, 1],
     [8, 500, 80_000, 0],
   ])(
-    '%i cores, %i requests a second and %i operations afford %i runs',
+    'with %i cores, %i requests a second and %i operations, allows %i extra runs',
     (cores, rate, operations, runs) => {
-      expect(new Thrift({ hardwareConcurrency: cores }).affords(operations, rate)).toBe(runs);
+      expect(new PowerBudget({ hardwareConcurrency: cores }).affords(operations, rate)).toBe(runs);
     },
   );
 });
 
-describe('nothing is prefetched', () => {
-  test.each<[string, TheatreOptions]>([
+describe('prefetching', () => {
+  test.each<[string, AppHarnessOptions]>([
     ['where data is saved', { device: { ...LAPTOP, connection: { saveData: true } } }],
     ['on a low battery', { device: onBattery({ charging: false, level: 0.2 }) }],
-  ])('%s', async (_, options) => {
+  ])('is disabled %s', async (_, options) => {
     const { rest, workersOpened } = openAtRest(options);
     await Promise.resolve();
     rest();
     expect(workersOpened()).toBe(1);
   });
 
-  test('once a low battery is unplugged', async () => {
+  test('stops when a device with a low battery is unplugged', async () => {
     const battery = { charging: true, level: 0.1 };
     const { rest, workersLeft } = openAtRest({ device: onBattery(battery) });
     await Promise.resolve();

@@ -1,14 +1,11 @@
-/**
- * The meters of `mumbai` with 200 customers are a recount of the history from scratch: each number is worked
- * out again here by its definition, with no counter of the engine's own.
- */
+/** Recomputes every metric of `mumbai` with 200 clients from its definition, using only the history. */
 import { expect, test, vi } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Mode, OperationRecord, Simulation } from '../../src/engine/index.ts';
 import { LinearizabilityChecker } from '../../src/engine/checker/linearizability.ts';
 import { eventsOf } from '../../src/engine/history/recorder.ts';
-import { answeredRows, sinceCut } from '../../src/ui/told/counts.ts';
-import { en } from '../../src/words/en.ts';
+import { answeredRows, sinceCut } from '../../src/ui/text/counts.ts';
+import { en } from '../../src/i18n/en.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
 import { ISLAND, runOf } from '../engine/runs.ts';
 
@@ -25,7 +22,7 @@ function crowded(mode: Mode) {
     settings: SETTINGS,
     interventions: [
       { kind: 'cut', at: CUT_AT, fibres: ISLAND },
-      // One of the two phones crosses to the other side, asks there, and comes home.
+      // Asha moves to the other side and reads there twice.
       { kind: 'move', at: CUT_AT + SECOND, client: 'asha', host: 'vashi' },
       ...[1.2, 2.4].map((after) => ({
         kind: 'invoke' as const,
@@ -43,7 +40,7 @@ function crowded(mode: Mode) {
 const yes = ({ outcome }: OperationRecord): boolean => outcome === 'ok' || outcome === 'declined';
 const isRead = ({ op }: OperationRecord): boolean => op.f === 'read';
 
-/** Nearest rank: the smallest value that at least this share of the values do not exceed. */
+/** The nearest-rank percentile of sorted `times`. */
 function ranked(times: readonly number[], share: number): number | null {
   return times[Math.max(1, Math.ceil(share * times.length)) - 1] ?? null;
 }
@@ -57,7 +54,10 @@ function latency(records: readonly OperationRecord[], read: boolean) {
   return { count: times.length, p50, p90, p99, max };
 }
 
-/** Acknowledged writes of the key that came after the one that was seen, and before the read began. */
+/**
+ * Counts reads that missed a write that began after the returned version's write finished and was acknowledged
+ * before the read began. `worst` is the longest such lag.
+ */
 function staleReads(records: readonly OperationRecord[]): { reads: number; worst: number } {
   const written = new Map<string, OperationRecord[]>();
   for (const one of records) {
@@ -70,7 +70,7 @@ function staleReads(records: readonly OperationRecord[]): { reads: number; worst
   for (const read of records) {
     if (read.outcome !== 'ok' || !isRead(read) || !read.seen) continue;
     const seen = byId.get(read.seen.id);
-    // The value a run begins with was finished before everything.
+    // The initial value counts as finished before all writes.
     const finished = seen ? (seen.outcome === 'ok' ? seen.finishedAt : Infinity) : -1;
     const missed = (written.get(read.op.key) ?? []).filter(
       (write) => finished < write.invokedAt && write.finishedAt < read.invokedAt,
@@ -90,7 +90,7 @@ function byPlace({ history, scenario }: Simulation) {
 }
 
 for (const mode of ['cp', 'ap'] as const) {
-  test(`${mode}: two hundred customers, a cut, a phone that crosses it`, () => {
+  test(`${mode}: metrics match a recount with 200 clients, a partition and a client that changes sides`, () => {
     const { run, simulation } = crowded(mode);
     const { history, scenario } = simulation;
     expect(history.length).toBeGreaterThan(2000);
@@ -119,7 +119,7 @@ for (const mode of ['cp', 'ap'] as const) {
     });
     expect(measures.samples.list.length).toBeGreaterThan(0);
 
-    // What the screen prints beside each side of the network.
+    // Checks the per-side counts shown on the page.
     const slice = takeSlice(simulation, run);
     const hosts = scenario.services['main']!.hosts;
     const after = history.filter((one) => one.outcome !== null && one.invokedAt >= CUT_AT);
@@ -130,7 +130,7 @@ for (const mode of ['cp', 'ap'] as const) {
     });
     const rows = answeredRows(en, { scenario, slice });
     expect(rows.map(({ answered, closed }) => [answered, closed])).toEqual(sides);
-    // And the cut was felt, each rule in its way.
+    // Sanity check: the partition had the expected effect in each mode.
     const [[south, of], [north]] = sides as [[number, number], [number, number]];
     expect(north).toBeGreaterThan(100);
     if (mode === 'cp') expect(south).toBeLessThan(of / 4);

@@ -1,13 +1,13 @@
-/** A lost message on the map, in the feed and among who told whom: it is lost where it was, and leaves again. */
+/** How a lost and retransmitted message appears on the map, in the event log and in the diagram. */
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
-import { RunLog } from '../../src/records/run-log.ts';
+import { RunLog } from '../../src/history-io/run-log.ts';
 import { takePicture } from '../../src/worker/run/picture.ts';
-import { knownAt } from '../../src/worker/weave/known.ts';
+import { logViewAt } from '../../src/worker/space-time/known.ts';
 import { ms, pay, runOf } from '../engine/runs.ts';
 
 const FIBRE = 'coast-road';
-/** Asha pays at Nariman Point while the cable to Worli loses everything. */
+/** Asha pays at Nariman Point while the link to Worli has 100% packet loss. */
 const run = runOf({
   mode: 'ap',
   interventions: [
@@ -17,7 +17,7 @@ const run = runOf({
   ],
 });
 
-test('a cross stands where it was lost, and the message is not there again before it leaves again', () => {
+test('a lost message is marked where it was lost and reappears only when retransmitted', () => {
   const log = new RunLog();
   const simulation = createSimulation(run, { observers: () => [log] });
   log.begin(simulation);
@@ -36,20 +36,20 @@ test('a cross stands where it was lost, and the message is not there again befor
   ]);
   const again = simulation.flights(0).find(isSame)!;
   expect(again.sentAt).toBeGreaterThan(ms(2100));
-  // Heartbeats that come through let it leave sooner.
+  // Successful heartbeats can move the retransmission earlier, so `sentAt` is re-read.
   while (again.sentAt >= simulation.now) simulation.runUntil(simulation.now + ms(1));
   const leaves = again.sentAt;
   const flying = takePicture(simulation).flights.filter((one) => isSame(one) && !one.died);
   expect(flying).toMatchObject([{ id: again.id, fibre }]);
 
-  const told = simulation.chronicle.filter(
+  const events = simulation.chronicle.filter(
     ({ happening }) => happening.kind === 'died' && happening.why === 'resent',
   );
-  expect(told.length).toBeGreaterThan(0);
+  expect(events.length).toBeGreaterThan(0);
 
   simulation.runUntil(ms(3000));
   const fates = (until: number): unknown[] =>
-    knownAt(log, simulation, until)
+    logViewAt(log, simulation, until)
       .passages.filter(({ flight }) => isSame(flight) && flight.kind === 'copy')
       .map(({ flight }) => [flight.sentAt, flight.fate]);
   const first = lost.sentAt;

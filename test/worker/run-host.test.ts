@@ -8,19 +8,19 @@ import {
 } from '../../src/engine/index.ts';
 import type { Run } from '../../src/engine/index.ts';
 import { decodeFrame } from '../../src/worker/run/frame.ts';
-import type { Hand } from '../../src/worker/run/messages.ts';
+import type { UntimedIntervention } from '../../src/worker/run/messages.ts';
 import { RunHost } from '../../src/worker/run/run-host.ts';
 import { ISLAND, simulated } from '../engine/runs.ts';
-import { HANDS, runWith, tapeOf } from './hands.ts';
+import { OPENING_INTERVENTIONS, runWith, checkpointAt } from './opening-run.ts';
 
-// Whole runs on a busy machine; nothing here waits.
+// Generous timeout for full simulations on a busy machine.
 vi.setConfig({ testTimeout: 120_000 });
 
 function hostOf(run: Run, wallMs: () => number = () => 0): RunHost {
-  return new RunHost(tapeOf(run), { createSimulation, wallMs });
+  return new RunHost(checkpointAt(run), { createSimulation, wallMs });
 }
 
-/** Wall clock that moves a little each time somebody looks: budgets run out in the middle. */
+/** A wall clock that advances 0.7 ms per read, so time budgets expire mid-work. */
 function nervousClock(): () => number {
   let now = 0;
   return () => (now += 0.7);
@@ -30,10 +30,10 @@ function hashAt(host: RunHost, time: number): number {
   return decodeFrame(host.frame(time, Infinity).block).prefixHash;
 }
 
-describe('watching does not change the run', () => {
+describe('stepping a run frame by frame', () => {
   for (const mode of ['cp', 'ap'] as const) {
     for (const hertz of [30, 60, 144]) {
-      test(`${mode}, frames at ${hertz} Hz: the same hash as in one go`, () => {
+      test(`gives the same hash as an uninterrupted run: ${mode} at ${hertz} Hz`, () => {
         const host = hostOf(runWith(mode), nervousClock());
         for (let time = 0; time < 4_000_000; time += 1e6 / hertz) {
           host.work(8);
@@ -44,7 +44,7 @@ describe('watching does not change the run', () => {
     }
   }
 
-  test('frames at any times, in any order, with any budget', () => {
+  test('gives the same hash for frames at any times, in any order and with any budget', () => {
     const truth = new Map<number, number>();
     const hashOf = (time: number): number => {
       const known = truth.get(time) ?? simulated(runWith('ap'), time).prefixHash();
@@ -71,10 +71,10 @@ describe('watching does not change the run', () => {
     );
   });
 
-  test('a run that began with plain Raft goes on as the whole engine would have it', () => {
-    const run = runWith('cp', HANDS.slice(0, 3));
+  test('moves a Raft-only run to the full engine on a mode switch, with the same hash', () => {
+    const run = runWith('cp', OPENING_INTERVENTIONS.slice(0, 3));
     const composed: boolean[] = [];
-    const host = new RunHost(tapeOf(run), {
+    const host = new RunHost(checkpointAt(run), {
       wallMs: () => 0,
       createSimulation: (wanted) => {
         const isFirst = composed.length === 0;
@@ -91,18 +91,18 @@ describe('watching does not change the run', () => {
     expect(hashAt(host, 4_000_000)).toBe(simulated(tape.run, 4_000_000).prefixHash());
   });
 
-  test('hands made one by one, each on the frame it saw, leave the run they are recorded as', () => {
+  test('records interventions made one by one as the equivalent scripted run', () => {
     const host = hostOf(runWith('cp', []));
-    for (const { at, ...hand } of HANDS) {
+    for (const { at, ...intervention } of OPENING_INTERVENTIONS) {
       host.frame(at - 1, Infinity);
-      expect(host.act(at - 1, hand).refusal).toBeNull();
+      expect(host.act(at - 1, intervention).refusal).toBeNull();
     }
-    expect(host.tape.run.interventions).toEqual(HANDS);
+    expect(host.tape.run.interventions).toEqual(OPENING_INTERVENTIONS);
     expect(hashAt(host, 4_000_000)).toBe(simulated(runWith('cp'), 4_000_000).prefixHash());
   });
 });
 
-test('simulation stops five model seconds ahead of the playhead', () => {
+test('the host simulates at most 5 s ahead of the playhead', () => {
   const host = hostOf(runWith('cp'));
   expect(host.work(Infinity)).toBe(false);
   expect(host.frame(0, 0).outlook.until).toBe(5_000_000);
@@ -111,14 +111,14 @@ test('simulation stops five model seconds ahead of the playhead', () => {
   expect(host.frame(1_000_000, 0).outlook.until).toBe(6_000_000);
 });
 
-test('a frame beyond what is simulated is answered with the latest there is', () => {
+test('a frame beyond the simulated time returns the latest available frame', () => {
   const host = hostOf(runWith('cp'), nervousClock());
   const { time } = decodeFrame(host.frame(60_000_000, 8).block);
   expect(time).toBeGreaterThan(0);
   expect(time).toBeLessThan(60_000_000);
 });
 
-test('seeking back shows bit for bit the same frame', () => {
+test('seeking back reproduces a bit-identical frame', () => {
   const host = hostOf(runWith('ap'));
   const times = [10_000, 1_020_000, 1_600_000, 2_015_000, 2_430_000, 3_050_000, 3_900_000];
   const first = times.map((time) => Array.from(host.frame(time, Infinity).block));
@@ -129,7 +129,7 @@ test('seeking back shows bit for bit the same frame', () => {
   }
 });
 
-test('from every keyframe the run goes on to the same hash', () => {
+test('resuming from any keyframe reproduces the same hash', () => {
   const run: Run = { ...runWith('ap', []), scenario: 'mumbai-island-cut' };
   const host = hostOf(run, nervousClock());
   for (let time = 0; time <= 20_000_000; time += 2_500_000) {
@@ -148,8 +148,8 @@ test('from every keyframe the run goes on to the same hash', () => {
   }
 });
 
-describe('acting', () => {
-  test('at the frontier goes on without a branch: the future nobody saw is dropped', () => {
+describe('an intervention', () => {
+  test('at the latest played time discards the look-ahead without creating a branch', () => {
     const host = hostOf(runWith('cp', []));
     host.work(Infinity);
     host.frame(1_200_000, Infinity);
@@ -160,8 +160,8 @@ describe('acting', () => {
     expect(tape.run.interventions).toEqual([{ kind: 'cut', at: 1_200_001, fibres: ISLAND }]);
   });
 
-  test('before the frontier forks, and the old branch is kept', () => {
-    const host = hostOf(runWith('cp', HANDS.slice(0, 2)));
+  test('before the latest played time creates a branch and keeps the old one', () => {
+    const host = hostOf(runWith('cp', OPENING_INTERVENTIONS.slice(0, 2)));
     host.frame(2_500_000, Infinity);
     host.frame(1_200_000, Infinity);
     const { tape } = host.act(1_200_000, { kind: 'cut', fibres: ['harbour'] });
@@ -169,7 +169,7 @@ describe('acting', () => {
       {
         id: 1,
         name: null,
-        run: runWith('cp', HANDS.slice(0, 2)),
+        run: runWith('cp', OPENING_INTERVENTIONS.slice(0, 2)),
         leftAt: 1_200_000,
         shownUntil: 2_500_000,
       },
@@ -182,7 +182,7 @@ describe('acting', () => {
     expect(hashAt(host, 2_000_000)).toBe(truth.prefixHash());
   });
 
-  test('what would change nothing is refused and not recorded', () => {
+  test('without effect is refused and not recorded', () => {
     const host = hostOf(runWith('cp', []));
     host.frame(1_000_000, Infinity);
     const before = host.tape;
@@ -196,7 +196,7 @@ describe('acting', () => {
     expect(host.tape.run.interventions.length).toBe(1);
   });
 
-  test('two hands on one standing frame are two moments', () => {
+  test('made on the same paused frame as another is recorded 1 µs later', () => {
     const host = hostOf(runWith('cp', []));
     host.frame(1_000_000, Infinity);
     host.act(1_000_000, { kind: 'cut', fibres: ISLAND });
@@ -207,7 +207,7 @@ describe('acting', () => {
     ]);
   });
 
-  test('a fork that changes nothing changes nothing', () => {
+  test('that is undone and redone restores the same hash', () => {
     const host = hostOf(runWith('cp'));
     host.frame(3_500_000, Infinity);
     const hash = hashAt(host, 3_500_000);
@@ -219,24 +219,24 @@ describe('acting', () => {
 });
 
 describe('undo', () => {
-  test('is the run as if the last hand had never acted, at the same moment; redo returns', () => {
+  test('removes interventions one by one at the same playhead, and redo restores them', () => {
     const host = hostOf(runWith('ap'));
     host.frame(3_600_000, Infinity);
-    for (let left = HANDS.length - 1; left >= 0; left--) {
+    for (let left = OPENING_INTERVENTIONS.length - 1; left >= 0; left--) {
       const { tape, refusal } = host.undo(3_600_000);
       expect(refusal).toBeNull();
-      expect(tape.run.interventions).toEqual(HANDS.slice(0, left));
-      const truth = simulated(runWith('ap', HANDS.slice(0, left)), 3_600_000);
+      expect(tape.run.interventions).toEqual(OPENING_INTERVENTIONS.slice(0, left));
+      const truth = simulated(runWith('ap', OPENING_INTERVENTIONS.slice(0, left)), 3_600_000);
       expect(hashAt(host, 3_600_000)).toBe(truth.prefixHash());
     }
     expect(host.undo(3_600_000).refusal).toEqual({ kind: 'changes-nothing' });
-    for (const _ of HANDS) host.redo(3_600_000);
+    for (const _ of OPENING_INTERVENTIONS) host.redo(3_600_000);
     expect(host.redo(3_600_000).refusal).toEqual({ kind: 'changes-nothing' });
-    expect(host.tape.run.interventions).toEqual(HANDS);
+    expect(host.tape.run.interventions).toEqual(OPENING_INTERVENTIONS);
     expect(hashAt(host, 3_600_000)).toBe(simulated(runWith('ap'), 3_600_000).prefixHash());
   });
 
-  test('of an act in the past leads back into the future that it ended; redo ends it again', () => {
+  test('of an intervention in the past returns to the original branch, and redo leaves it again', () => {
     const host = hostOf(runWith('ap'));
     host.frame(3_600_000, Infinity);
     host.frame(1_200_000, Infinity);
@@ -250,21 +250,23 @@ describe('undo', () => {
       expect(host.redo(1_300_000).tape.run).toEqual(forked);
       expect(hashAt(host, 2_000_000)).toBe(simulated(forked, 2_000_000).prefixHash());
     }
-    // Further back it is the hands of that future that are taken back.
+    // A further undo removes the original branch's last intervention.
     host.undo(1_300_000);
-    expect(host.undo(1_300_000).tape.run).toEqual(runWith('ap', HANDS.slice(0, -1)));
+    expect(host.undo(1_300_000).tape.run).toEqual(
+      runWith('ap', OPENING_INTERVENTIONS.slice(0, -1)),
+    );
   });
 
-  test('two acts made at the same moment, each in its own future, stay two', () => {
+  test('treats interventions made at the same time in different branches as separate steps', () => {
     const host = hostOf(runWith('ap', []));
     const kinds = (): string[] => host.tape.run.interventions.map(({ kind }) => kind);
-    const hands: Hand[] = [
+    const interventions: UntimedIntervention[] = [
       { kind: 'cut', fibres: ['harbour'] },
       { kind: 'crash', host: 'bkc' },
     ];
-    for (const hand of hands) {
+    for (const intervention of interventions) {
       host.frame(2_000_000, Infinity);
-      host.act(2_000_000, hand);
+      host.act(2_000_000, intervention);
     }
     const seen = [kinds()];
     for (const turn of ['undo', 'undo', 'redo', 'redo'] as const) {
@@ -274,7 +276,7 @@ describe('undo', () => {
     expect(seen).toEqual([['crash'], ['cut'], [], ['cut'], ['crash']]);
   });
 
-  test('however often it is taken back and done again, the future that it ended is there', () => {
+  test('restores the original branch after many undo and redo cycles without piling up branches', () => {
     const host = hostOf(runWith('ap'));
     host.frame(3_600_000, Infinity);
     host.act(1_200_000, { kind: 'cut', fibres: ['harbour'] });
@@ -285,7 +287,7 @@ describe('undo', () => {
     expect(host.tape.branches.length).toBeLessThan(5);
   });
 
-  test('a new hand forgets what was undone', () => {
+  test('cannot be redone after a new intervention', () => {
     const host = hostOf(runWith('ap'));
     host.frame(3_600_000, Infinity);
     host.undo(3_600_000);
@@ -294,7 +296,7 @@ describe('undo', () => {
   });
 });
 
-test('a tape hosted again shows the same moment', () => {
+test('a new host restores the same state from a checkpoint', () => {
   const first = hostOf(runWith('ap', []));
   first.frame(1_000_000, Infinity);
   first.act(1_000_000, { kind: 'cut', fibres: ISLAND });
@@ -304,8 +306,8 @@ test('a tape hosted again shows the same moment', () => {
   expect(second.tape).toEqual(first.tape);
 });
 
-describe('slices', () => {
-  test('at most five a second, and only when something is new', () => {
+describe('run summaries', () => {
+  test('are sent at most five times a second', () => {
     let wall = 0;
     const host = hostOf(runWith('cp'), () => wall);
     const sent: number[] = [];
@@ -320,7 +322,7 @@ describe('slices', () => {
     expect(sent.length).toBeGreaterThan(3);
   });
 
-  test('a standing frame is settled within a fifth of a second', () => {
+  test('catch up with a paused playhead within 200 ms', () => {
     let wall = 0;
     const host = hostOf(runWith('cp'), () => wall);
     host.frame(1_900_000, Infinity);
@@ -336,17 +338,17 @@ describe('slices', () => {
   });
 });
 
-test('whatever pace led to a still, the slice that settles it is its own', () => {
+test('a paused playhead always gets its exact summary, whatever the frame rate', () => {
   for (const gap of [16, 90, 200, 250, 500, 990]) {
     let wall = 0;
     const host = hostOf(runWith('cp', []), () => wall);
     let time = 5_000_000;
-    let told = 0;
+    let summaryTime = 0;
     let settled = false;
     const show = (): void => {
       wall += gap;
       const answer = host.frame(time, Infinity);
-      told = answer.slice?.time ?? told;
+      summaryTime = answer.slice?.time ?? summaryTime;
       ({ settled } = answer);
     };
     for (let i = 0; i < 12; i++) {
@@ -355,11 +357,11 @@ test('whatever pace led to a still, the slice that settles it is its own', () =>
     }
     for (let i = 0; i < 80; i++) show();
     expect(settled).toBe(true);
-    expect(told).toBe(time);
+    expect(summaryTime).toBe(time);
   }
 });
 
-test('a phone shows what its owner was told, and only then', () => {
+test('a phone’s balance changes only when its client receives a reply', () => {
   let wall = 0;
   const host = hostOf(runWith('ap'), () => wall);
   const phonesAt = (time: number): unknown => {
@@ -375,7 +377,7 @@ test('a phone shows what its owner was told, and only then', () => {
     ['asha', 600, false],
     ['ravi', 600, false],
   ]);
-  // Ravi has not asked: his phone still says 600, and only we know better.
+  // Ravi has sent no request, so his phone still shows 600 and is flagged as stale.
   expect(phonesAt(1_400_000)).toEqual([
     ['asha', 500, false],
     ['ravi', 600, true],
@@ -386,7 +388,7 @@ test('a phone shows what its owner was told, and only then', () => {
   ]);
 });
 
-test('takes another tape of the same run: from where hands begin to differ, if they do', () => {
+test('a host adopts a checkpoint of the same run with different interventions and matches its hash', () => {
   const all = runWith('ap').interventions;
   const kept = fc.subarray([...all]);
   const moment = fc.integer({ min: 0, max: 4_500_000 });
@@ -397,7 +399,7 @@ test('takes another tape of the same run: from where hands begin to differ, if t
       host.frame(from, Infinity);
       expect(host.plays(run)).toBe(true);
       expect(host.plays({ ...run, seed: run.seed + 1 })).toBe(false);
-      const tape = { ...tapeOf(run), playhead: to, frontier: to };
+      const tape = { ...checkpointAt(run), playhead: to, frontier: to };
       host.take(tape);
       expect(host.tape).toEqual(tape);
       expect(hashAt(host, to)).toBe(simulated(run, to).prefixHash());

@@ -1,107 +1,107 @@
-/** The time machine on the whole application: steps, futures and what differs between them. */
+/** Time travel in the full app: stepping, branching and comparing branches. */
 import { expect, test, vi } from 'vitest';
 import { createSimulation, mumbai } from '../../src/engine/index.ts';
-import { apart, futuresOf, ruleOf } from '../../src/store/run/futures.ts';
+import { runDifference, branchTree, modeOfRun } from '../../src/store/run/branch-tree.ts';
 import type { State } from '../../src/store/state/state.ts';
 import { ISLAND } from '../engine/runs.ts';
-import { runWith } from './hands.ts';
-import { openTheatre } from './theatre.ts';
-import type { Theatre, TheatreOptions } from './theatre.ts';
+import { runWith } from './opening-run.ts';
+import { openAppHarness } from './app-harness.ts';
+import type { AppHarness, AppHarnessOptions } from './app-harness.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
-const futures = ({ run, frontier, branches }: State) => futuresOf(run, frontier, branches);
-const settle = (theatre: Theatre): void => {
-  for (let i = 0; i < 40; i++) theatre.frame();
+const branchesOf = ({ run, frontier, branches }: State) => branchTree(run, frontier, branches);
+const settle = (harness: AppHarness): void => {
+  for (let i = 0; i < 40; i++) harness.frame();
 };
 
-/** The island city is cut off, Asha pays there and Ravi on the other side. */
-function parted(): Theatre {
-  const theatre = openTheatre();
-  const { actions } = theatre.app;
+/** An AP run with South Mumbai partitioned and one payment on each side, paused. */
+function partitionedRun(): AppHarness {
+  const harness = openAppHarness();
+  const { actions } = harness.app;
   actions.skipOpening();
   actions.setMode('ap');
-  theatre.until((state) => state.mode === 'ap' && state.playhead > 1_500_000);
+  harness.until((state) => state.mode === 'ap' && state.playhead > 1_500_000);
   actions.cut(ISLAND);
-  theatre.until((state) => state.slice.groups.length === 2);
+  harness.until((state) => state.slice.groups.length === 2);
   actions.pay('asha', 400);
-  theatre.until((state) => state.slice.phones[0]?.last?.outcome === 'ok');
+  harness.until((state) => state.slice.phones[0]?.last?.outcome === 'ok');
   actions.pay('ravi', 300);
-  theatre.until((state) => state.slice.phones[1]?.last?.outcome === 'ok');
-  const answeredAt = theatre.state().playhead;
-  theatre.until((state) => state.playhead > answeredAt + 1_500_000);
+  harness.until((state) => state.slice.phones[1]?.last?.outcome === 'ok');
+  const answeredAt = harness.state().playhead;
+  harness.until((state) => state.playhead > answeredAt + 1_500_000);
   actions.play(false);
-  settle(theatre);
-  return theatre;
+  settle(harness);
+  return harness;
 }
 
-test('steps lead to answers, faults and contradictions, and say what happened there', () => {
-  const theatre = parted();
-  const { actions } = theatre.app;
-  const { slice, run } = theatre.state();
+test('stepping seeks to violations and faults and reports the events there', () => {
+  const harness = partitionedRun();
+  const { actions } = harness.app;
+  const { slice, run } = harness.state();
   actions.travel({ kind: 'step', by: 'contradiction', direction: -1 });
-  settle(theatre);
-  expect(theatre.state().playhead).toBe(slice.violations[0]!.time);
-  expect(theatre.state().travels?.stepped?.lines.map(({ happening }) => happening.kind)).toContain(
+  settle(harness);
+  expect(harness.state().playhead).toBe(slice.violations[0]!.time);
+  expect(harness.state().travels?.stepped?.lines.map(({ happening }) => happening.kind)).toContain(
     'contradiction',
   );
   actions.travel({ kind: 'step', by: 'fault', direction: -1 });
-  settle(theatre);
-  expect(theatre.state().playhead).toBe(run.interventions[0]!.at);
+  settle(harness);
+  expect(harness.state().playhead).toBe(run.interventions[0]!.at);
   actions.travel({ kind: 'step', by: 'fault', direction: 1 });
-  settle(theatre);
-  expect(theatre.state().travels?.stepped).toMatchObject({ by: 'fault', at: null });
-  expect(theatre.state().playhead).toBe(run.interventions[0]!.at);
-  expect(theatre.state().run).toEqual(run);
+  settle(harness);
+  expect(harness.state().travels?.stepped).toMatchObject({ by: 'fault', at: null });
+  expect(harness.state().playhead).toBe(run.interventions[0]!.at);
+  expect(harness.state().run).toEqual(run);
 });
 
-test('a repair in the past makes time go on, so that the copies agree; nothing to repair does not', () => {
-  const theatre = parted();
-  const { actions } = theatre.app;
-  const [cut, , last] = theatre.state().run.interventions;
+test('a repair in the past resumes playback until replicas converge, unless nothing is broken', () => {
+  const harness = partitionedRun();
+  const { actions } = harness.app;
+  const [cut, , last] = harness.state().run.interventions;
   actions.look(cut!.at - 1000);
-  settle(theatre);
+  settle(harness);
   actions.repairAll();
-  settle(theatre);
-  expect(theatre.state()).toMatchObject({ playing: false, notice: { key: 'nothingBroken' } });
+  settle(harness);
+  expect(harness.state()).toMatchObject({ playing: false, notice: { key: 'nothingBroken' } });
   actions.look(last!.at + 200_000);
-  settle(theatre);
-  expect(theatre.state().slice.agree).toBe(false);
+  settle(harness);
+  expect(harness.state().slice.agree).toBe(false);
   actions.repairAll();
-  theatre.until(({ slice }) => slice.groups.length === 1 && slice.agree);
+  harness.until(({ slice }) => slice.groups.length === 1 && slice.agree);
 });
 
-test('as many contradictions are marked as the run on screen has had so far, and no later ones', () => {
-  const theatre = openTheatre();
-  const { actions } = theatre.app;
+test('the timeline marks exactly the violations up to the playhead', () => {
+  const harness = openAppHarness();
+  const { actions } = harness.app;
   actions.skipOpening();
   actions.tune([{ path: 'crowd.size', value: 60 }], 'ap');
-  theatre.until(({ mode, playhead }) => mode === 'ap' && playhead > 1_500_000);
+  harness.until(({ mode, playhead }) => mode === 'ap' && playhead > 1_500_000);
   actions.cut(ISLAND);
   const edges = [0, 60_000_000];
   actions.travel({ kind: 'marks', edges });
-  theatre.until(({ slice }) => slice.violations.length > 5);
+  harness.until(({ slice }) => slice.violations.length > 5);
   actions.play(false);
-  settle(theatre);
-  const { slice, travels } = theatre.state();
+  settle(harness);
+  const { slice, travels } = harness.state();
   expect(travels?.marks).toMatchObject({ edges, counts: { fault: [1] } });
   expect(travels?.marks?.counts.contradiction).toEqual([slice.violations.length]);
 });
 
-test('a hand in the past begins another future; the one before is opened again where it was left', () => {
-  const theatre = parted();
-  const { actions } = theatre.app;
-  const first = theatre.state();
-  // The rule before is none: no hand had acted under it.
+test('an intervention in the past creates a branch, and the original can be named and reopened', () => {
+  const harness = partitionedRun();
+  const { actions } = harness.app;
+  const first = harness.state();
+  // The earlier CP run had no interventions, so it is not listed as a branch.
   expect(first.branches.length).toBe(1);
-  expect(futures(first).length).toBe(1);
+  expect(branchesOf(first).length).toBe(1);
   actions.look(first.run.interventions[1]!.at - 1000);
-  settle(theatre);
+  settle(harness);
   actions.cut(['airoli']);
-  settle(theatre);
-  const forked = theatre.state();
+  settle(harness);
+  const forked = harness.state();
   expect(forked.run.interventions.length).toBe(2);
-  const [here, there] = futures(forked);
+  const [here, there] = branchesOf(forked);
   expect(here).toMatchObject({ onScreen: true, branches: [], number: 2 });
   expect(there).toMatchObject({
     number: 1,
@@ -110,192 +110,192 @@ test('a hand in the past begins another future; the one before is opened again w
     leaves: { row: 0, at: Math.min(forked.playhead, first.run.interventions[1]!.at) - 1 },
   });
   actions.travel({ kind: 'name', branch: there!.branches[0]!, name: ' Both paid ' });
-  settle(theatre);
+  settle(harness);
   actions.travel({ kind: 'open', branch: there!.branches[0]! });
-  settle(theatre);
-  const opened = theatre.state();
+  settle(harness);
+  const opened = harness.state();
   expect(opened.run).toEqual(first.run);
   expect(opened.playhead).toBe(forked.playhead);
   expect(opened.frontier).toBe(first.frontier);
-  expect(futures(opened).map(({ name }) => name)).toContain('Both paid');
-  expect(futures(opened)[0]).toMatchObject({ onScreen: true, name: 'Both paid', number: 1 });
-  expect(futures(opened).length).toBe(2);
+  expect(branchesOf(opened).map(({ name }) => name)).toContain('Both paid');
+  expect(branchesOf(opened)[0]).toMatchObject({ onScreen: true, name: 'Both paid', number: 1 });
+  expect(branchesOf(opened).length).toBe(2);
   const straight = createSimulation(opened.run);
   straight.runUntil(opened.playhead);
   expect(opened.slice.prefixHash).toBe(straight.prefixHash());
 });
 
-test('the future on screen is given a name, and keeps it and its number when another leaves it', () => {
-  const theatre = twoHands();
-  const { actions } = theatre.app;
-  const told = () =>
-    futures(theatre.state()).map(({ number, name, run }) => [
+test('a branch keeps its name and number when another branch forks from it', () => {
+  const harness = runWithTwoFaults();
+  const { actions } = harness.app;
+  const summarize = () =>
+    branchesOf(harness.state()).map(({ number, name, run }) => [
       number,
       name,
       run.interventions.length,
     ]);
   actions.travel({ kind: 'name', branch: null, name: 'Pause' });
-  settle(theatre);
-  expect(told()).toEqual([[1, 'Pause', 2]]);
-  // It goes on for a while: what it was when it got its name is a part of both.
+  settle(harness);
+  expect(summarize()).toEqual([[1, 'Pause', 2]]);
+  // The branch grows after being named, so its named prefix is shared with the next fork.
   actions.hand({ kind: 'crash', host: 'bkc' });
-  settle(theatre);
+  settle(harness);
   actions.look(5_000_000);
-  settle(theatre);
+  settle(harness);
   actions.hand({ kind: 'crash', host: 'worli' });
-  settle(theatre);
+  settle(harness);
   actions.travel({ kind: 'name', branch: null, name: 'Worli' });
-  settle(theatre);
-  expect(told()).toEqual([
+  settle(harness);
+  expect(summarize()).toEqual([
     [2, 'Worli', 3],
     [1, 'Pause', 3],
   ]);
-  actions.travel({ kind: 'name', branch: theatre.state().branches[0]!.id, name: '' });
-  settle(theatre);
-  expect(told()[1]).toEqual([1, null, 3]);
+  actions.travel({ kind: 'name', branch: harness.state().branches[0]!.id, name: '' });
+  settle(harness);
+  expect(summarize()[1]).toEqual([1, null, 3]);
   actions.look(3_000_000);
-  settle(theatre);
+  settle(harness);
   actions.hand({ kind: 'crash', host: 'vashi' });
-  settle(theatre);
-  expect(told().map(([number]) => number)).toEqual([3, 2, 1]);
+  settle(harness);
+  expect(summarize().map(([number]) => number)).toEqual([3, 2, 1]);
 });
 
-test('undo after a new start brings back nothing of the run before it', () => {
-  const theatre = openTheatre();
-  const { actions } = theatre.app;
+test('undo after a restart does not restore the previous run’s interventions', () => {
+  const harness = openAppHarness();
+  const { actions } = harness.app;
   actions.skipOpening();
   actions.play(false);
-  settle(theatre);
-  const kinds = () => theatre.state().run.interventions.map(({ kind }) => kind);
+  settle(harness);
+  const kinds = () => harness.state().run.interventions.map(({ kind }) => kind);
   actions.hand({ kind: 'pause', host: 'bkc' });
-  settle(theatre);
+  settle(harness);
   actions.startAgain();
-  settle(theatre);
+  settle(harness);
   actions.play(false);
   actions.hand({ kind: 'crash', host: 'bkc' });
-  settle(theatre);
+  settle(harness);
   expect(kinds()).toEqual(['crash']);
   actions.undo();
-  settle(theatre);
+  settle(harness);
   expect(kinds()).toEqual([]);
 });
 
-test('undo and redo go between two futures; one that was only glanced at is not kept', () => {
-  const theatre = parted();
-  const { actions } = theatre.app;
-  const before = futures(theatre.state()).length;
-  const paid = theatre.state().run.interventions.length;
-  /** Which future has the payment that is taken back, by its number. */
+test('undo creates a branch, which redo discards unless it was played', () => {
+  const harness = partitionedRun();
+  const { actions } = harness.app;
+  const before = branchesOf(harness.state()).length;
+  const paid = harness.state().run.interventions.length;
+  /** The number of the branch that still has the undone payment. */
   const withAll = () =>
-    futures(theatre.state()).find(({ run }) => run.interventions.length === paid)?.number;
+    branchesOf(harness.state()).find(({ run }) => run.interventions.length === paid)?.number;
   const turn = (): void => {
     actions.undo();
-    settle(theatre);
-    expect(futures(theatre.state()).length).toBe(before + 1);
+    settle(harness);
+    expect(branchesOf(harness.state()).length).toBe(before + 1);
     expect(withAll()).toBe(before);
   };
   const back = (kept: number): void => {
     actions.redo();
-    settle(theatre);
-    expect(futures(theatre.state()).length).toBe(before + kept);
+    settle(harness);
+    expect(branchesOf(harness.state()).length).toBe(before + kept);
   };
   turn();
   back(0);
   turn();
-  const { playhead } = theatre.state();
+  const { playhead } = harness.state();
   actions.play(true);
-  theatre.until((state) => state.playhead > playhead + 200_000);
+  harness.until((state) => state.playhead > playhead + 200_000);
   actions.play(false);
-  settle(theatre);
+  settle(harness);
   back(1);
   expect(withAll()).toBe(before);
 });
 
-test('held beside another future it tells what came of each payment there, at the same moment', () => {
-  const theatre = parted();
-  const { actions } = theatre.app;
+test('comparing two branches reports each payment’s outcome in both at the playhead', () => {
+  const harness = partitionedRun();
+  const { actions } = harness.app;
   actions.setMode('cp');
-  theatre.until((state) => state.mode === 'cp');
-  settle(theatre);
-  const ap = futures(theatre.state()).find(({ run }) => run.mode === 'ap')!;
+  harness.until((state) => state.mode === 'cp');
+  settle(harness);
+  const ap = branchesOf(harness.state()).find(({ run }) => run.mode === 'ap')!;
   actions.travel({ kind: 'compare', branch: ap.branches[0]! });
-  theatre.until((state) => state.travels?.comparison != null);
-  const { comparison } = theatre.state().travels!;
-  expect(comparison?.time).toBe(theatre.state().playhead);
+  harness.until((state) => state.travels?.comparison != null);
+  const { comparison } = harness.state().travels!;
+  expect(comparison?.time).toBe(harness.state().playhead);
   expect(comparison?.operations.map(({ fates }) => fates)).toEqual([['unknown', 'ok']]);
   expect(comparison?.here.contradictions).toBe(0);
   expect(comparison?.there.contradictions).toBe(1);
-  // Only where each side answers alone may something still be lost, until the copies have met again.
+  // `apart` means that writes can still be lost: sides accepted them and have not yet converged.
   expect([comparison?.here.apart, comparison?.there.apart]).toEqual([false, true]);
-  // It follows the moment on screen.
-  actions.look(theatre.state().run.interventions[1]!.at - 1);
-  theatre.until((state) => state.travels?.comparison?.time === state.playhead);
-  expect(theatre.state().travels?.comparison?.operations).toEqual([]);
+  // The comparison follows the playhead.
+  actions.look(harness.state().run.interventions[1]!.at - 1);
+  harness.until((state) => state.travels?.comparison?.time === state.playhead);
+  expect(harness.state().travels?.comparison?.operations).toEqual([]);
   actions.travel({ kind: 'open', branch: ap.branches[0]! });
-  settle(theatre);
-  actions.look(theatre.state().frontier);
-  settle(theatre);
+  settle(harness);
+  actions.look(harness.state().frontier);
+  settle(harness);
   actions.repairAll();
-  settle(theatre);
-  const [, left] = futures(theatre.state());
+  settle(harness);
+  const [, left] = branchesOf(harness.state());
   actions.travel({ kind: 'compare', branch: left!.branches[0]! });
-  const apartHere = () => theatre.state().travels?.comparison?.here.apart;
-  theatre.until(() => apartHere() === true);
+  const apartHere = () => harness.state().travels?.comparison?.here.apart;
+  harness.until(() => apartHere() === true);
   actions.play(true);
-  theatre.until(() => apartHere() === false);
+  harness.until(() => apartHere() === false);
 });
 
-test('the same hands with one of them earlier are another future', () => {
-  const theatre = parted();
-  const { run, playhead } = theatre.state();
+test('moving an intervention earlier creates a branch', () => {
+  const harness = partitionedRun();
+  const { run, playhead } = harness.state();
   const act = run.interventions[0]!;
-  theatre.app.actions.travel({ kind: 'shift', act, by: -200_000 });
-  settle(theatre);
-  const shifted = theatre.state();
+  harness.app.actions.travel({ kind: 'shift', act, by: -200_000 });
+  settle(harness);
+  const shifted = harness.state();
   expect(shifted.run.interventions).toEqual([
     { ...act, at: act.at - 200_000 },
     ...run.interventions.slice(1),
   ]);
   expect(shifted.playhead).toBe(playhead);
-  // Moved on and on it is one act, one future beside the first, and one step back.
+  // Repeated moves share one branch and one undo step.
   for (const moved of [1, 2]) {
-    const [on] = theatre.state().run.interventions;
-    theatre.app.actions.travel({ kind: 'shift', act: on!, by: -200_000 });
-    settle(theatre);
-    expect(theatre.state().run.interventions[0]!.at).toBe(act.at - 200_000 * (moved + 1));
-    expect(futures(theatre.state()).length).toBe(2);
+    const [on] = harness.state().run.interventions;
+    harness.app.actions.travel({ kind: 'shift', act: on!, by: -200_000 });
+    settle(harness);
+    expect(harness.state().run.interventions[0]!.at).toBe(act.at - 200_000 * (moved + 1));
+    expect(branchesOf(harness.state()).length).toBe(2);
   }
-  expect(futures(theatre.state())[1]!.branches).toContain(theatre.state().travels?.beside);
-  expect(futures(theatre.state())[1]!.run).toEqual(run);
-  theatre.app.actions.undo();
-  settle(theatre);
-  expect(theatre.state().run).toEqual(run);
+  expect(branchesOf(harness.state())[1]!.branches).toContain(harness.state().travels?.beside);
+  expect(branchesOf(harness.state())[1]!.run).toEqual(run);
+  harness.app.actions.undo();
+  settle(harness);
+  expect(harness.state().run).toEqual(run);
 });
 
-test('what was done later in the future before can be done in this one, too', () => {
-  const theatre = parted();
-  const { actions } = theatre.app;
-  const { run, frontier } = theatre.state();
+test('a later intervention from the original branch can be reapplied on the current one', () => {
+  const harness = partitionedRun();
+  const { actions } = harness.app;
+  const { run, frontier } = harness.state();
   const [cut, asha, ravi] = run.interventions;
   actions.look(asha!.at - 1000);
-  settle(theatre);
+  settle(harness);
   actions.cut(['airoli']);
-  settle(theatre);
-  expect(theatre.state().run.interventions).toHaveLength(2);
+  settle(harness);
+  expect(harness.state().run.interventions).toHaveLength(2);
   actions.travel({ kind: 'again', act: ravi! });
-  settle(theatre);
-  const { interventions } = theatre.state().run;
+  settle(harness);
+  const { interventions } = harness.state().run;
   expect(interventions).toEqual([cut, expect.objectContaining({ fibres: ['airoli'] }), ravi]);
-  expect(theatre.state().playhead).toBe(ravi!.at);
-  expect(theatre.state().playhead).toBeLessThan(frontier);
+  expect(harness.state().playhead).toBe(ravi!.at);
+  expect(harness.state().playhead).toBeLessThan(frontier);
 });
 
-test('a repair of the same cables is the same act, whichever is named first', () => {
+test('repairs of the same links match across branches regardless of link order', () => {
   const heal = (at: number, fibres: string[]) => ({ kind: 'heal', at, fibres }) as const;
   const run = runWith('ap', []);
   const here = { ...run, interventions: [heal(4_000_000, [...ISLAND])] };
   const there = { ...run, interventions: [heal(4_500_000, ISLAND.toReversed())] };
-  expect(apart(here, there)).toEqual({
+  expect(runDifference(here, there)).toEqual({
     system: null,
     here: [],
     there: [],
@@ -303,113 +303,113 @@ test('a repair of the same cables is the same act, whichever is named first', ()
   });
 });
 
-const actsOf = ({ run }: State): readonly string[] => run.interventions.map(({ kind }) => kind);
+const kindsOf = ({ run }: State): readonly string[] => run.interventions.map(({ kind }) => kind);
 
-/** A cut at 2 s, a stopped copy at 4 s, and on to 6 s, where it holds. */
-function twoHands(options: TheatreOptions = {}): Theatre {
-  const theatre = openTheatre(options);
-  const { actions } = theatre.app;
+/** A run with a cut at 2 s and a replica paused at 4 s, stopped at 6 s. */
+function runWithTwoFaults(options: AppHarnessOptions = {}): AppHarness {
+  const harness = openAppHarness(options);
+  const { actions } = harness.app;
   actions.skipOpening();
-  theatre.until(({ playhead }) => playhead > 2_000_000);
+  harness.until(({ playhead }) => playhead > 2_000_000);
   actions.cut(ISLAND);
-  theatre.until(({ playhead }) => playhead > 4_000_000);
+  harness.until(({ playhead }) => playhead > 4_000_000);
   actions.hand({ kind: 'pause', host: 'vashi' });
-  theatre.until(({ playhead }) => playhead > 6_000_000);
+  harness.until(({ playhead }) => playhead > 6_000_000);
   actions.play(false);
-  settle(theatre);
-  return theatre;
+  settle(harness);
+  return harness;
 }
 
-test('a future that was sent or kept at an earlier moment is still there after a hand', () => {
-  const sender = twoHands();
+test('intervening in a run shared from an earlier time keeps the original as a branch', () => {
+  const sender = runWithTwoFaults();
   sender.app.actions.look(3_000_000);
   settle(sender);
   const sent = sender.state().run;
-  const theatre = openTheatre({ fragment: sender.app.actions.link({}).fragment });
-  settle(theatre);
-  expect(theatre.state()).toMatchObject({ playhead: 3_000_000, branches: [] });
-  theatre.app.actions.hand({ kind: 'pause', host: 'bkc' });
-  settle(theatre);
-  const [here, there, ...more] = futures(theatre.state());
+  const harness = openAppHarness({ fragment: sender.app.actions.link({}).fragment });
+  settle(harness);
+  expect(harness.state()).toMatchObject({ playhead: 3_000_000, branches: [] });
+  harness.app.actions.hand({ kind: 'pause', host: 'bkc' });
+  settle(harness);
+  const [here, there, ...more] = branchesOf(harness.state());
   expect(here?.run.interventions).toMatchObject([{ kind: 'cut' }, { kind: 'pause', host: 'bkc' }]);
   expect(there?.run.interventions).toEqual(sent.interventions);
   expect(more).toEqual([]);
-  theatre.app.actions.travel({ kind: 'open', branch: there!.branches[0]! });
-  settle(theatre);
-  expect(theatre.state().run).toEqual(sent);
+  harness.app.actions.travel({ kind: 'open', branch: there!.branches[0]! });
+  settle(harness);
+  expect(harness.state().run).toEqual(sent);
 });
 
-test('a name given while a hand is on its way loses no future', () => {
-  const theatre = twoHands();
-  const { actions } = theatre.app;
+test('naming a branch while an intervention is pending loses no branch', () => {
+  const harness = runWithTwoFaults();
+  const { actions } = harness.app;
   actions.look(3_000_000);
-  settle(theatre);
+  settle(harness);
   actions.hand({ kind: 'pause', host: 'bkc' });
-  settle(theatre);
+  settle(harness);
   actions.look(2_500_000);
-  settle(theatre);
+  settle(harness);
   actions.hand({ kind: 'pause', host: 'worli' });
   actions.travel({ kind: 'name', branch: 1, name: 'First' });
-  settle(theatre);
+  settle(harness);
   const named = [
     { id: 1, name: 'First' },
     { id: 2, name: null },
   ];
-  expect(theatre.state().branches).toMatchObject(named);
-  // The worker, which keeps them from here on, knows the same.
+  expect(harness.state().branches).toMatchObject(named);
+  // The next branch comes from the worker, which must have the name too.
   actions.look(2_200_000);
-  settle(theatre);
+  settle(harness);
   actions.hand({ kind: 'crash', host: 'worli' });
-  settle(theatre);
-  expect(theatre.state().branches).toMatchObject([...named, { id: 3, name: null }]);
+  settle(harness);
+  expect(harness.state().branches).toMatchObject([...named, { id: 3, name: null }]);
 });
 
-test('moving an act while a hand is on its way loses neither', () => {
-  const theatre = twoHands();
-  const { actions } = theatre.app;
-  const act = theatre.state().run.interventions[0]!;
+test('moving an intervention while another is pending applies both', () => {
+  const harness = runWithTwoFaults();
+  const { actions } = harness.app;
+  const act = harness.state().run.interventions[0]!;
   actions.hand({ kind: 'crash', host: 'bkc' });
   actions.travel({ kind: 'shift', act, by: -100_000 });
-  settle(theatre);
-  expect(actsOf(theatre.state())).toEqual(['cut', 'pause', 'crash']);
-  expect(theatre.state().run.interventions[0]).toEqual({ ...act, at: act.at - 100_000 });
+  settle(harness);
+  expect(kindsOf(harness.state())).toEqual(['cut', 'pause', 'crash']);
+  expect(harness.state().run.interventions[0]).toEqual({ ...act, at: act.at - 100_000 });
 });
 
-test('a step that is asked for while a hand is on its way is made after it', () => {
-  const theatre = twoHands();
-  const { actions } = theatre.app;
+test('a step requested while an intervention is pending runs after it', () => {
+  const harness = runWithTwoFaults();
+  const { actions } = harness.app;
   actions.hand({ kind: 'crash', host: 'bkc' });
   actions.travel({ kind: 'step', by: 'fault', direction: -1 });
-  settle(theatre);
-  const { playhead, run } = theatre.state();
-  expect(actsOf(theatre.state())).toEqual(['cut', 'pause', 'crash']);
+  settle(harness);
+  const { playhead, run } = harness.state();
+  expect(kindsOf(harness.state())).toEqual(['cut', 'pause', 'crash']);
   expect(playhead).toBe(run.interventions[1]!.at);
 });
 
-test('one rule is one system, whether it was chosen or is the scenario’s own', () => {
-  const theatre = openTheatre();
-  const { actions } = theatre.app;
+test('an explicitly chosen mode and the same default mode count as the same system', () => {
+  const harness = openAppHarness();
+  const { actions } = harness.app;
   actions.skipOpening();
-  theatre.until(({ playhead }) => playhead > 2_000_000);
-  // Before any hand has acted a rule that was tried is no future.
+  harness.until(({ playhead }) => playhead > 2_000_000);
+  // Intervenes first, because a mode change without interventions is not listed as a branch.
   actions.cut(['airoli']);
-  settle(theatre);
-  for (const rule of ['ap', 'cp'] as const) {
-    actions.setMode(rule);
-    theatre.until(({ mode }) => mode === rule);
-    settle(theatre);
+  settle(harness);
+  for (const chosenMode of ['ap', 'cp'] as const) {
+    actions.setMode(chosenMode);
+    harness.until(({ mode }) => mode === chosenMode);
+    settle(harness);
   }
-  expect(futures(theatre.state()).map(({ run }) => run.mode)).toEqual(['cp', 'ap']);
-  // An own scenario may say another rule than the built-in ones do.
+  expect(branchesOf(harness.state()).map(({ run }) => run.mode)).toEqual(['cp', 'ap']);
+  // A custom scenario can have a different default mode.
   const main = { ...mumbai.services['main']!, mode: 'ap' as const };
   const own = { ...runWith('cp', []), scenario: { ...mumbai, services: { main } } };
   const { mode: _, ...unsaid } = own;
-  expect(apart(unsaid, { ...own, mode: 'ap' }).system).toBe(null);
-  expect(apart(unsaid, own).system).toBe('mode');
-  expect(ruleOf(unsaid)).toBe('ap');
+  expect(runDifference(unsaid, { ...own, mode: 'ap' }).system).toBe(null);
+  expect(runDifference(unsaid, own).system).toBe('mode');
+  expect(modeOfRun(unsaid)).toBe('ap');
 });
 
-test.each<[string, (theatre: Theatre) => void, (state: State) => void]>([
+test.each<[string, (harness: AppHarness) => void, (state: State) => void]>([
   [
     'a look elsewhere',
     ({ app }) => app.actions.look(1_000_000),
@@ -419,26 +419,26 @@ test.each<[string, (theatre: Theatre) => void, (state: State) => void]>([
     'a hand',
     ({ app }) => app.actions.hand({ kind: 'crash', host: 'bkc' }),
     (state) => {
-      expect(actsOf(state)).toEqual(['crash']);
+      expect(kindsOf(state)).toEqual(['crash']);
       expect(state.playhead).toBe(state.run.interventions[0]?.at);
     },
   ],
   ['playing on', ({ app }) => app.actions.play(true), ({ playing }) => expect(playing).toBe(true)],
-])('a step that is still looked for gives way to %s', (_, wish, expectWish) => {
-  // Every look at the clock takes so long that a search is a matter of many frames.
-  const theatre = openTheatre({ lookMs: 3, mailsPerFrame: 8 });
-  const { actions } = theatre.app;
+])('a step search in progress is cancelled by %s', (_, interrupt, expectInterrupted) => {
+  // Slows the worker so that the search takes many frames.
+  const harness = openAppHarness({ lookMs: 3, mailsPerFrame: 8 });
+  const { actions } = harness.app;
   actions.skipOpening();
-  theatre.frame();
+  harness.frame();
   actions.openStage('mumbai-island-cut');
   actions.play(false);
-  theatre.until(({ scenario, replaying }) => scenario.timeline.length > 0 && replaying === null);
-  for (let i = 0; i < 1500; i++) theatre.frame();
+  harness.until(({ scenario, replaying }) => scenario.timeline.length > 0 && replaying === null);
+  for (let i = 0; i < 1500; i++) harness.frame();
   actions.travel({ kind: 'step', by: 'fault', direction: 1 });
-  for (let i = 0; i < 3; i++) theatre.frame();
-  expect(theatre.state().travels?.stepped ?? null).toBe(null);
-  wish(theatre);
-  for (let i = 0; i < 1500; i++) theatre.frame();
-  expectWish(theatre.state());
-  expect(theatre.state().travels?.stepped ?? null).toBe(null);
+  for (let i = 0; i < 3; i++) harness.frame();
+  expect(harness.state().travels?.stepped ?? null).toBe(null);
+  interrupt(harness);
+  for (let i = 0; i < 1500; i++) harness.frame();
+  expectInterrupted(harness.state());
+  expect(harness.state().travels?.stepped ?? null).toBe(null);
 });

@@ -1,21 +1,20 @@
-/** Changing the rule's numbers on the real application: nothing is lost, nothing absurd gets in. */
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { LIMITS } from '../../src/engine/format/limits.ts';
-import { openTheatre } from './theatre.ts';
-import type { Theatre } from './theatre.ts';
+import { LIMITS } from '../../src/engine/validation/limits.ts';
+import { openAppHarness } from './app-harness.ts';
+import type { AppHarness } from './app-harness.ts';
 
 const WRITE = 'services.main.write';
 
-function freePlay(): Theatre {
-  const theatre = openTheatre({ reducedMotion: true });
-  onTestFinished(() => theatre.app.stop());
-  theatre.app.actions.skipOpening();
-  for (let i = 0; i < 20; i++) theatre.frame();
-  return theatre;
+function freePlay(): AppHarness {
+  const harness = openAppHarness({ reducedMotion: true });
+  onTestFinished(() => harness.app.stop());
+  harness.app.actions.skipOpening();
+  for (let i = 0; i < 20; i++) harness.frame();
+  return harness;
 }
 
-describe('a change of numbers', () => {
-  it('made while a payment is on its way to the worker keeps the payment', () => {
+describe('a change of quorum settings', () => {
+  it('keeps a payment that is still on its way to the worker', () => {
     const { app, until, state } = freePlay();
     app.actions.pay('asha', 400);
     app.actions.tune([{ path: WRITE, value: 4 }], 'tunable');
@@ -26,10 +25,10 @@ describe('a change of numbers', () => {
     expect(state().run.interventions).toHaveLength(1);
   });
 
-  it('replays to the same moment, and the run it left is kept as a branch', () => {
+  it('keeps the playhead and saves the previous run as a branch', () => {
     const { app, state, frame } = freePlay();
     app.actions.play(false);
-    // The page's playhead follows a few times a second.
+    // The store's playhead updates only a few times a second, so wait for it.
     for (let i = 0; i < 20; i++) frame();
     const before = state();
     app.actions.tune([{ path: WRITE, value: 1 }], 'tunable');
@@ -37,7 +36,7 @@ describe('a change of numbers', () => {
     expect(state().branches.at(-1)?.run).toEqual(before.run);
   });
 
-  it('that fits no scenario, or is one too many for a link, changes nothing and says so', () => {
+  it('is refused with a notice if it is invalid or exceeds the link’s settings limit', () => {
     const { app, state } = freePlay();
     const { run } = state();
     const tooMany = Array.from({ length: LIMITS.settings + 1 }, (_, i) => ({
@@ -52,8 +51,8 @@ describe('a change of numbers', () => {
     }
   });
 
-  it('is out of reach while the opening plays', () => {
-    const { app, state } = openTheatre();
+  it('is ignored during the opening', () => {
+    const { app, state } = openAppHarness();
     onTestFinished(() => app.stop());
     app.actions.tune([{ path: WRITE, value: 1 }], 'tunable');
     expect(state().run.settings).toEqual([]);

@@ -1,4 +1,3 @@
-/** A page that has several services with wallets shows the people and the answers of all of them, as ever. */
 import { expect, test } from 'vitest';
 import { ENGINE_REVISION, builtIn, createSimulation } from '../../src/engine/index.ts';
 import type { Run, Scenario } from '../../src/engine/index.ts';
@@ -18,7 +17,7 @@ const scenario: Scenario = {
   ],
 };
 
-test('whoever keeps money elsewhere has a phone, and is judged', () => {
+test('a client of a second wallet service gets a phone and its operations are listed', () => {
   const pay = { kind: 'change', key: 'nest', change: { kind: 'pay', amount: 200 } } as const;
   const run: Run = {
     scenario,

@@ -1,6 +1,6 @@
 /**
- * The engine as it was released, beside the working tree's: P1, P3, P5 and P14 guard against a loss of speed.
- * Both are bundled alike and loaded afresh, so that neither has been compiled for another row's runs.
+ * Loads the released engine and the working tree's engine for the regression guards P1, P3, P5 and P14. Both are
+ * bundled the same way and loaded fresh, so that neither carries JIT state from another benchmark.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -16,7 +16,7 @@ const BASELINE = 'eb23c059bc21df9246a4413c5c1e1035514ea9ca';
 
 export const NO_BASELINE = `needs git, tar and commit ${BASELINE.slice(0, 8)} in this clone`;
 
-/** Whether it worked. */
+/** Extracts the baseline commit into `folder`. Returns false on failure. */
 function checkOut(root: string, folder: string): boolean {
   const archive = join(folder, 'baseline.tar');
   const paths = ['package.json', 'tsconfig.json', 'src'];
@@ -26,8 +26,8 @@ function checkOut(root: string, folder: string): boolean {
   );
 }
 
-/** `tree` has the sources; the bundle is written into `folder`. */
-async function bundled(tree: string, folder: string): Promise<Engine> {
+/** Bundles the engine sources in `tree` into `folder` and imports the bundle. */
+async function bundleEngine(tree: string, folder: string): Promise<Engine> {
   const { build } = await import('vite');
   const entry = join(folder, 'engine.ts');
   const modules = ['saturated.ts', 'unwatched.ts'].map((name) => join(tree, 'src/cli/bench', name));
@@ -48,15 +48,15 @@ async function bundled(tree: string, folder: string): Promise<Engine> {
   return (await import(pathToFileURL(join(folder, 'dist', 'engine.mjs')).href)) as Engine;
 }
 
-/** Today's engine, then the baseline's; null where that cannot be had. */
+/** Returns the current and the baseline engine, or null if the baseline is unavailable. */
 export async function bothEngines(root: string): Promise<readonly [Engine, Engine] | null> {
   const folder = mkdtempSync(join(tmpdir(), 'cap-local-baseline-'));
   try {
     if (!checkOut(root, folder)) return null;
     symlinkSync(join(root, 'node_modules'), join(folder, 'node_modules'), 'junction');
     return [
-      await bundled(root, join(folder, 'today')),
-      await bundled(folder, join(folder, 'then')),
+      await bundleEngine(root, join(folder, 'today')),
+      await bundleEngine(folder, join(folder, 'then')),
     ];
   } finally {
     rmSync(folder, { recursive: true, force: true });

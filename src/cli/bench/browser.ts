@@ -1,22 +1,22 @@
-/** P2: the engine in a worker of Chromium against the same run here, in turns. */
+/** P2: engine speed in a Chromium worker relative to Node, in interleaved rounds. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright';
 import { NO_CHROMIUM, withBuiltPage } from './page.ts';
 import type { BuiltPage } from './page.ts';
-import { measured, median, notMeasured, timed } from './rows.ts';
-import type { Row } from './rows.ts';
+import { measuredRow, median, notMeasured, timed } from './rows.ts';
+import type { BenchRow } from './rows.ts';
 import { freshRun, runToEnd, saturated } from './saturated.ts';
 
 const ROUNDS = 9;
-/** Until both have compiled what they run. */
+/** Uncounted rounds that let the JIT warm up in both Node and Chromium. */
 const WARM_UP = 4;
 
-export async function browserRate(root: string): Promise<Row> {
-  const times = await withBuiltPage(root, (built) => taken(root, built));
+export async function browserRate(root: string): Promise<BenchRow> {
+  const times = await withBuiltPage(root, (built) => timeRounds(root, built));
   if (times === null) return notMeasured('P2', NO_CHROMIUM);
   const [node, first, second] = times.map(median);
-  return measured('P2', node! / first!, {
+  return measuredRow('P2', node! / first!, {
     nodeMs: Math.round(node!),
     workerMs: Math.round(first!),
     secondWorkerMs: Math.round(second!),
@@ -24,8 +24,11 @@ export async function browserRate(root: string): Promise<Row> {
   });
 }
 
-/** Wall milliseconds of each round: here, in a worker, in a second one beside it. */
-async function taken(root: string, { browser, address, folder }: BuiltPage): Promise<number[][]> {
+/** Wall-clock milliseconds per round for Node, a first worker and a second worker. */
+async function timeRounds(
+  root: string,
+  { browser, address, folder }: BuiltPage,
+): Promise<number[][]> {
   const { build } = await import('vite');
   await build({
     root,
@@ -39,7 +42,7 @@ async function taken(root: string, { browser, address, folder }: BuiltPage): Pro
       rolldownOptions: { output: { entryFileNames: 'speed.js' } },
     },
   });
-  // A page of its own: the app's policy lets nobody else start workers.
+  // Use a blank page, because the app's CSP forbids starting other workers.
   writeFileSync(join(folder, 'speed.html'), '<!doctype html><title>speed</title>');
   const page = await browser.newPage();
   await page.goto(new URL('speed.html', address).href);
@@ -47,14 +50,18 @@ async function taken(root: string, { browser, address, folder }: BuiltPage): Pro
   const run = freshRun(saturated(), 'cp');
   const times: number[][] = [[], [], []];
   for (let round = -WARM_UP; round < ROUNDS; round++) {
-    const spent = [timed(() => void runToEnd(run)), await asked(page, 0), await asked(page, 1)];
+    const spent = [
+      timed(() => void runToEnd(run)),
+      await timeWorker(page, 0),
+      await timeWorker(page, 1),
+    ];
     if (round >= 0) spent.forEach((ms, index) => times[index]!.push(ms));
   }
   await page.close();
   return times;
 }
 
-const asked = (page: Page, worker: number): Promise<number> =>
+const timeWorker = (page: Page, worker: number): Promise<number> =>
   page.evaluate(`new Promise((resolve) => {
     window.workers[${worker}].onmessage = ({ data }) => resolve(data);
     window.workers[${worker}].postMessage(null);

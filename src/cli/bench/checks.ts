@@ -1,7 +1,7 @@
 /**
- * P11: the offline search against a plain one (Wing & Gong's with Lowe's memory, which the tests have
- * for an oracle), history by history, on generated histories and on recorded ones where they are. Beside
- * it the live check: what an event costs it, and whether its memory grows with the run.
+ * P11: the offline linearizability search against a naive one (Wing & Gong with Lowe's memoization, the tests'
+ * oracle), on generated histories and, if available, recorded ones. Also measures the online checker's cost per
+ * event and its memory growth.
  */
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -15,15 +15,15 @@ import type {
   RecordedHistory,
   RecordedModel,
 } from '../../engine/index.ts';
-import { explained } from '../../../test/property/plain-search.ts';
+import { isLinearizablePlain } from '../../../test/property/plain-search.ts';
 import type { PlainModel } from '../../../test/property/plain-search.ts';
 import { recordedFrom } from '../../../test/property/random-histories.ts';
 import { holdOurs } from './queue.ts';
-import { GOALS, interleaved, measured } from './rows.ts';
-import type { Row } from './rows.ts';
+import { BENCH_GOALS, interleaved, measuredRow } from './rows.ts';
+import type { BenchRow } from './rows.ts';
 
 const ROUNDS = 3;
-/** Of each kind; those of even number tell a lie now and then. */
+/** Histories generated per kind. Even-numbered ones contain occasional wrong results. */
 const GENERATED = 20;
 const KINDS: readonly {
   readonly model: RecordedModel;
@@ -34,13 +34,13 @@ const KINDS: readonly {
   { model: 'register', processes: 10, operations: 100, losses: 1 },
   { model: 'cas-strict', processes: 10, operations: 100, losses: 2 },
   { model: 'cas-jepsen', processes: 12, operations: 150, losses: 1 },
-  // Longer ones keep the plain search busy for hours.
+  // Longer histories take the naive search hours.
   { model: 'kv-append', processes: 5, operations: 30, losses: 0 },
   { model: 'multi-register', processes: 6, operations: 60, losses: 1 },
 ];
 
-/** The same numbers on every machine (Lehmer's generator). */
-function numbers(seed: number): () => number {
+/** Deterministic pseudo-random numbers (Lehmer generator). */
+function lehmer(seed: number): () => number {
   let state = 48_271 * seed;
   return () => (state = (state * 48_271) % 2_147_483_647);
 }
@@ -48,9 +48,9 @@ function numbers(seed: number): () => number {
 function generated(): RecordedHistory[] {
   return KINDS.flatMap(({ model, operations, ...shape }) =>
     Array.from({ length: GENERATED }, (_, index) => {
-      const next = numbers(index + 1);
-      const doings = Array.from({ length: 14 * operations }, next);
-      return recordedFrom(model as PlainModel, doings, {
+      const next = lehmer(index + 1);
+      const choices = Array.from({ length: 14 * operations }, next);
+      return recordedFrom(model as PlainModel, choices, {
         ...shape,
         operations,
         lies: index % 2 === 0 ? 1 : 0,
@@ -60,7 +60,7 @@ function generated(): RecordedHistory[] {
 }
 
 interface Stored extends Omit<RecordedHistory, 'events'> {
-  /** Transactional histories have none: they are for other checks. */
+  /** Absent for transactional histories, which this benchmark skips. */
   readonly events?: readonly (readonly [
     RecordedEvent['process'],
     RecordedEvent['type'],
@@ -79,29 +79,30 @@ function recorded(root: string): RecordedHistory[] {
     .flatMap((line) => {
       const { events, ...history } = JSON.parse(line) as Stored;
       if (!events) return [];
-      const told = events.map(([process, type, f, value, key = null]) => {
+      const parsed = events.map(([process, type, f, value, key = null]) => {
         return { process, type, f, value, key };
       });
-      return [{ ...history, events: told }];
+      return [{ ...history, events: parsed }];
     });
 }
 
-/** What is independent is searched by itself, as ours does. */
-function searchPlainly({ model, init, events }: RecordedHistory): void {
+/** Runs the naive search on each key separately, as the real checker does. */
+function searchNaively({ model, init, events }: RecordedHistory): void {
   const byKey = new Map<string | null, RecordedEvent[]>();
   for (const event of events) {
     const same = byKey.get(event.key);
     if (same) same.push(event);
     else byKey.set(event.key, [event]);
   }
-  for (const same of byKey.values()) if (!explained(model as PlainModel, init, same)) return;
+  for (const same of byKey.values())
+    if (!isLinearizablePlain(model as PlainModel, init, same)) return;
 }
 
-export function offlineCost(root: string): Row {
+export function offlineCost(root: string): BenchRow {
   const known = recorded(root);
   const times = [...generated(), ...known].map((history) =>
     interleaved(
-      [() => void judgeLinearizable(history, { explained: false }), () => searchPlainly(history)],
+      [() => void judgeLinearizable(history, { explained: false }), () => searchNaively(history)],
       ROUNDS,
     ),
   );
@@ -109,7 +110,7 @@ export function offlineCost(root: string): Row {
   const plain = times.map(([, ms]) => ms!);
   const sum = (values: readonly number[]): number => values.reduce((total, ms) => total + ms, 0);
   const worst = Math.max(...ours) / Math.max(...plain);
-  return measured(
+  return measuredRow(
     'P11',
     sum(ours) / sum(plain),
     {
@@ -122,7 +123,7 @@ export function offlineCost(root: string): Row {
       worst: rounded(worst),
       ...liveCost(),
     },
-    { met: worst <= GOALS.P11.budget, reason: 'the worst single history takes too long' },
+    { met: worst <= BENCH_GOALS.P11.budget, reason: 'the worst single history takes too long' },
   );
 }
 
@@ -135,7 +136,10 @@ const LONG = 1_000_000;
 const WAITING = 1000;
 const HOLDS = 400_000;
 
-/** The live check: an event in holds of the event queue, and its memory after a long run in those of a short. */
+/**
+ * Measures the online checker: cost per event in event queue pop-push pairs ("holds"), and heap after a long run
+ * relative to a short one.
+ */
 function liveCost(): Record<string, number> {
   const events = [...clientEvents(SHORT)];
   const check = (): void => {
@@ -153,7 +157,7 @@ function liveCost(): Record<string, number> {
   };
 }
 
-/** Bytes that a live check holds after some operations. */
+/** Bytes that the online checker retains after `operations` operations. */
 function heapAfter(operations: number): number {
   setFlagsFromString('--expose-gc');
   const collect = runInNewContext('gc') as () => void;
@@ -167,23 +171,23 @@ function heapAfter(operations: number): number {
   return held;
 }
 
-interface Asked {
+interface PendingOperation {
   readonly f: 'read' | 'write' | 'update';
   readonly wallet: number;
   readonly operation: OperationId;
-  /** The version it saw when it took effect; null before. */
+  /** Version the operation observed when it took effect; null until then. */
   saw: OperationId | null;
 }
 
-/** What customers see who share some wallets, and are always told the truth. */
+/** Generates a linearizable history of clients that share a few wallets. */
 function* clientEvents(operations: number): Generator<HistoryEvent> {
-  const next = numbers(7);
+  const next = lehmer(7);
   const held = Array.from({ length: WALLETS }, () => 0);
-  const asked = Array.from({ length: CLIENTS }, (): Asked | null => null);
+  const pending = Array.from({ length: CLIENTS }, (): PendingOperation | null => null);
   let index = 0;
   for (let begun = 0; begun < operations;) {
     const client = next() % CLIENTS;
-    const open = asked[client]!;
+    const open = pending[client]!;
     if (open && open.saw === null) {
       open.saw = held[open.wallet]!;
       if (open.f !== 'read') held[open.wallet] = open.operation;
@@ -194,7 +198,7 @@ function* clientEvents(operations: number): Generator<HistoryEvent> {
       wallet: next() % WALLETS,
       operation: operationId(client, begun++),
     };
-    asked[client] = open ? null : { f, wallet, operation, saw: null };
+    pending[client] = open ? null : { f, wallet, operation, saw: null };
     yield {
       index,
       time: index,

@@ -1,42 +1,42 @@
-/** P1, P3, P5, P10, P12, P14: the whole engine, once it is as fast as it gets. */
-import { MODES, ANYTHING, createSimulation, trySeed } from '../../engine/index.ts';
+/** P1, P3, P5, P10, P12, P14: benchmarks of the whole engine after JIT warm-up. */
+import { MODES, DEFAULT_PROFILE, createSimulation, trySeed } from '../../engine/index.ts';
 import type { Run } from '../../engine/index.ts';
 import { NO_BASELINE, bothEngines } from './baseline.ts';
 import type { Engine } from './baseline.ts';
 import { holdOurs } from './queue.ts';
-import { guarded, interleaved, measured, notMeasured, warmUp } from './rows.ts';
-import type { Row, RowName } from './rows.ts';
+import { guardedRow, interleaved, measuredRow, notMeasured, warmUp } from './rows.ts';
+import type { BenchRow, RowName } from './rows.ts';
 import { freshRun, runToEnd, saturated } from './saturated.ts';
 
 const ROUNDS = 5;
-/** A difference of 10 % takes more rounds to tell from the machine's own ups and downs. */
+/** Detecting a 10% regression despite machine noise takes more rounds. */
 const GUARD_ROUNDS = 15;
 const HOLDS = 400_000;
 
-/** Messages in flight half-way: about the number of events that wait in the queue. */
+/** Estimates the event queue's size as the number of messages in flight halfway through the run. */
 function pendingIn(run: Run): number {
   const simulation = createSimulation(run);
   simulation.runUntil(simulation.scenario.duration / 2);
   return simulation.flights(0).length;
 }
 
-type Guard = (engines: readonly Engine[]) => Row;
+type Guard = (engines: readonly Engine[]) => BenchRow;
 
-/** A row whose budget is the baseline's own figure. Each list in it has today's engine first. */
+/** Defines a benchmark whose budget derives from the baseline. `engines` is [current, baseline]. */
 const guard =
   (name: RowName, measure: Guard) =>
-  async (root: string): Promise<Row> => {
+  async (root: string): Promise<BenchRow> => {
     const engines = await bothEngines(root);
     return engines ? measure(engines) : notMeasured(name, NO_BASELINE);
   };
 
-/** Median times after a warm-up, and how many rounds that took. */
+/** Returns each contestant's median time after warm-up, and the number of warm-up rounds. */
 function race(contestants: readonly (() => void)[]): { ms: readonly number[]; warmUps: number } {
   const warmUps = warmUp(contestants);
   return { ms: interleaved(contestants, GUARD_ROUNDS), warmUps };
 }
 
-/** Saturated Raft to its end. */
+/** Returns a function that runs the saturated Raft scenario to completion. */
 function raftOf(engine: Engine, how: 'runToEnd' | 'runUnwatched'): () => void {
   const run = engine.freshRun(engine.saturated(), 'cp');
   return () => void engine[how](run);
@@ -48,9 +48,9 @@ export const eventCost = guard('P1', (engines) => {
   const ends = engines.map((one) => one.runToEnd(one.freshRun(one.saturated(), 'cp')));
   const contestants = engines.map((engine) => raftOf(engine, 'runToEnd'));
   const { ms, warmUps } = race([...contestants, holdOurs(pending, HOLDS)]);
-  const [nsAnEvent, nsThen] = ends.map(({ events }, index) => (ms[index]! * 1e6) / events);
+  const [nsAnEvent, baselineNs] = ends.map(({ events }, index) => (ms[index]! * 1e6) / events);
   const nsAHold = (ms[2]! * 1e6) / HOLDS;
-  return guarded('P1', nsAnEvent! / nsAHold, nsThen! / nsAHold, {
+  return guardedRow('P1', nsAnEvent! / nsAHold, baselineNs! / nsAHold, {
     nsAnEvent: Math.round(nsAnEvent!),
     nsAHold: Math.round(nsAHold),
     pending,
@@ -66,11 +66,13 @@ export const simulatedRate = guard('P3', (engines) => {
   );
   const { ms, warmUps } = race(contestants);
   const rates = ms.map((wallMs) => Math.round(60_000 / wallMs));
-  const [today, then] = [0, 1].map((engine) => rates.filter((_, index) => index % 2 === engine));
-  // The slowest mode counts.
-  return guarded('P3', Math.min(...today!), Math.min(...then!), {
-    ...Object.fromEntries(MODES.map((mode, index) => [mode, today![index]!])),
-    ...Object.fromEntries(MODES.map((mode, index) => [`${mode}Baseline`, then![index]!])),
+  const [current, baseline] = [0, 1].map((engine) =>
+    rates.filter((_, index) => index % 2 === engine),
+  );
+  // Judge by the slowest mode.
+  return guardedRow('P3', Math.min(...current!), Math.min(...baseline!), {
+    ...Object.fromEntries(MODES.map((mode, index) => [mode, current![index]!])),
+    ...Object.fromEntries(MODES.map((mode, index) => [`${mode}Baseline`, baseline![index]!])),
     warmUps,
   });
 });
@@ -80,8 +82,8 @@ const watchedAndNot = (engines: readonly Engine[]): (() => void)[] =>
 
 export const observationCost = guard('P5', (engines) => {
   const { ms, warmUps } = race(watchedAndNot(engines));
-  const [watched, unwatched, watchedThen, unwatchedThen] = ms;
-  return guarded('P5', watched! / unwatched!, watchedThen! / unwatchedThen!, {
+  const [watched, unwatched, watchedBaseline, unwatchedBaseline] = ms;
+  return guardedRow('P5', watched! / unwatched!, watchedBaseline! / unwatchedBaseline!, {
     watchedMs: Math.round(watched!),
     unwatchedMs: Math.round(unwatched!),
     warmUps,
@@ -89,12 +91,12 @@ export const observationCost = guard('P5', (engines) => {
 });
 
 /**
- * A message of etcd's RawNode under the same load, in holds of our queue. Not measured here, since that takes
- * Go: the README says how it was.
+ * Cost of one message in etcd's RawNode under the same load, in pop-push pairs ("holds") of our event queue.
+ * Measuring it needs Go; the README describes the method.
  */
 const ETCD_HOLDS = 40;
 
-/** Messages that one replica delivered to another: etcd's library has no clients, and no others. */
+/** Counts messages delivered between replicas, the only kind that etcd's library has. */
 function betweenReplicas(run: Run): number {
   let count = 0;
   const counter = {
@@ -115,9 +117,9 @@ export const besideEtcd = guard('P14', (engines) => {
     holdOurs(pendingIn(run), HOLDS),
     ...watchedAndNot(engines).slice(0, 3),
   ]);
-  const [queue, watched, unwatched, watchedThen] = ms;
+  const [queue, watched, unwatched, watchedBaseline] = ms;
   const etcd = (messages * ETCD_HOLDS * queue!) / HOLDS;
-  return guarded('P14', etcd / watched!, etcd / watchedThen!, {
+  return guardedRow('P14', etcd / watched!, etcd / watchedBaseline!, {
     unwatched: Number((etcd / unwatched!).toPrecision(2)),
     messagesPerSecond: Math.round((messages * 1000) / watched!),
     etcdHoldsAssumed: ETCD_HOLDS,
@@ -128,8 +130,8 @@ export const besideEtcd = guard('P14', (engines) => {
 const MANY = 31;
 const FEW = 5;
 
-/** What a message costs where many replicas speak, of what it costs among few. */
-export function crowdedCost(): Row {
+/** Cost per message with 31 replicas relative to 5. */
+export function crowdedCost(): BenchRow {
   const runs = [MANY, FEW].map((replicas) => freshRun(saturated(replicas, 'hub'), 'cp'));
   const messages = runs.map((run) => runToEnd(run).messages.delivered);
   const times = interleaved(
@@ -137,7 +139,7 @@ export function crowdedCost(): Row {
     ROUNDS,
   );
   const [many, few] = times.map((ms, index) => (ms * 1e6) / messages[index]!);
-  return measured('P12', many! / few!, {
+  return measuredRow('P12', many! / few!, {
     nsAMessageAmong31: Math.round(many!),
     nsAMessageAmong5: Math.round(few!),
   });
@@ -145,15 +147,15 @@ export function crowdedCost(): Row {
 
 const SEEDS = 40;
 
-/** Whole runs of the swarm, drawn, simulated and judged, on one core. */
-export function swarmRate(): Row {
+/** Single-core throughput of swarm runs, including generation, simulation and checking. */
+export function swarmRate(): BenchRow {
   let from = 0;
   let broken = 0;
-  const some = (): void => {
-    // Other seeds each round: no run is met twice.
-    for (let seed = from; seed < from + SEEDS; seed++) if (trySeed(seed, ANYTHING)) broken++;
+  const runSeeds = (): void => {
+    // Use new seeds each round so that no run repeats.
+    for (let seed = from; seed < from + SEEDS; seed++) if (trySeed(seed, DEFAULT_PROFILE)) broken++;
     from += SEEDS;
   };
-  const [wallMs] = interleaved([some], ROUNDS);
-  return measured('P10', (SEEDS * 1000) / wallMs!, { runs: from, broken });
+  const [wallMs] = interleaved([runSeeds], ROUNDS);
+  return measuredRow('P10', (SEEDS * 1000) / wallMs!, { runs: from, broken });
 }

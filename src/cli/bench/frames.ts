@@ -1,39 +1,39 @@
 /**
- * P7: frames of the built page in Chromium while `mumbai` plays at 1x with heavy traffic and a partition: by
- * itself, with the charts and the other mode in them, and with two more systems beside it.
+ * P7: frame times in Chromium while `mumbai` plays at 1x with heavy traffic and a partition. Measured for one run
+ * with charts that overlay the other mode, and for three runs side by side.
  */
 import { createSimulation } from '../../engine/index.ts';
 import type { Run } from '../../engine/index.ts';
-import { importing } from './import.ts';
-import type { Imported } from './import.ts';
+import { measureImport } from './import.ts';
+import type { ImportTimings } from './import.ts';
 import { NO_CHROMIUM, withBuiltPage } from './page.ts';
 import type { BuiltPage } from './page.ts';
 import { CHARTS, HASH, openLink, partitioned, playground, waitFor } from './playground.ts';
-import { measured, notMeasured } from './rows.ts';
-import type { Row } from './rows.ts';
+import { measuredRow, notMeasured } from './rows.ts';
+import type { BenchRow } from './rows.ts';
 import { COUNT_COMMITS, gapAt, watch } from './watch.ts';
-import type { Watched } from './watch.ts';
+import type { PageProfile } from './watch.ts';
 
 const FROM = 20_000_000;
 const SECONDS = 10;
 const TASK_MAX_MS = 50;
 
 const WHOLE = playground('mumbai', 'heavy', 'cp');
-/** The partition begins and ends while the page is watched. */
+/** The partition starts and heals within the measured interval. */
 const RUN = partitioned(WHOLE, FROM + 5_000_000, FROM + 10_000_000);
 
 const DASHED = `document.querySelector('.dashboard .live-line[data-style=other]') !== null`;
 const THREE = `document.querySelectorAll('.lane').length === 3 && !document.querySelector('.replay')`;
 
 interface Frames {
-  readonly alone: Watched;
-  readonly three: Watched;
-  /** Of another page, which judges somebody's history. */
-  readonly imported: Imported;
+  readonly alone: PageProfile;
+  readonly three: PageProfile;
+  /** Timings from a separate page that checks an imported history. */
+  readonly imported: ImportTimings;
 }
 
-export async function frameTimes(root: string): Promise<Row> {
-  const frames = await withBuiltPage(root, watched);
+export async function frameTimes(root: string): Promise<BenchRow> {
+  const frames = await withBuiltPage(root, measureFrames);
   if (frames === null) return notMeasured('P7', NO_CHROMIUM);
   const { alone, three, imported } = frames;
   const details = {
@@ -53,24 +53,28 @@ export async function frameTimes(root: string): Promise<Row> {
     importMs: Math.round(imported.tookMs),
     importLongestTaskMs: Math.round(Math.max(0, ...imported.tasks)),
   };
-  return measured('P7', gapAt(alone, 0.95), details, {
+  return measuredRow('P7', gapAt(alone, 0.95), details, {
     met: Math.max(longest(alone), ...imported.tasks) <= TASK_MAX_MS,
     reason: `also: no task over ${TASK_MAX_MS} ms, nor while a file of 20,000 lines is checked`,
   });
 }
 
 const tenths = (value: number): number => Math.round(value * 10) / 10;
-const longest = ({ tasks }: Watched): number => Math.round(Math.max(0, ...tasks));
+const longest = ({ tasks }: PageProfile): number => Math.round(Math.max(0, ...tasks));
 
-/** Messages under way in the middle of what is watched. */
+/** Number of messages in flight at the midpoint of the measured interval. */
 function inFlight(): number {
   const simulation = createSimulation(RUN);
   simulation.runUntil(FROM + (SECONDS * 1_000_000) / 2);
   return simulation.flights(0).length;
 }
 
-/** `ready`: what the page must show before it is watched, and still afterwards. */
-async function played(built: BuiltPage, compare: readonly Run[], ready: string): Promise<Watched> {
+/** Plays the run and records its frames. The expression `ready` must hold before and after. */
+async function measurePlayback(
+  built: BuiltPage,
+  compare: readonly Run[],
+  ready: string,
+): Promise<PageProfile> {
   const link = { run: RUN, playhead: FROM, playing: true, compare };
   const page = await openLink(built, link, COUNT_COMMITS);
   await waitFor(page, `${HASH} !== '' && ${ready}`, 'the run');
@@ -80,11 +84,11 @@ async function played(built: BuiltPage, compare: readonly Run[], ready: string):
   return seen;
 }
 
-async function watched(built: BuiltPage): Promise<Frames> {
+async function measureFrames(built: BuiltPage): Promise<Frames> {
   const others = (['ap', 'tunable'] as const).map((mode) => ({ ...RUN, mode }));
   return {
-    alone: await played(built, [], `${CHARTS} && ${DASHED}`),
-    three: await played(built, others, THREE),
-    imported: await importing(built, WHOLE),
+    alone: await measurePlayback(built, [], `${CHARTS} && ${DASHED}`),
+    three: await measurePlayback(built, others, THREE),
+    imported: await measureImport(built, WHOLE),
   };
 }

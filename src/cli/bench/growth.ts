@@ -1,14 +1,14 @@
 /**
- * P18: how the cost of `check` grows from 5,000 to 50,000 events, for each model, from the text to the
- * verdict. Time is processor time, so that other programs change little. Memory is all that is allocated on
- * the heap, which bounds the peak and does not depend on when garbage is collected.
+ * P18: how the cost of `check` grows from 5,000 to 50,000 events for each model, parsing included. Time is CPU
+ * time, to reduce noise from other processes. Memory is total heap allocation, which bounds the peak and does not
+ * depend on GC timing.
  */
 import { GCProfiler, getHeapStatistics } from 'node:v8';
-import { judgeRecord, verdictOf } from '../../records/judge.ts';
-import { RecordReader } from '../../records/reader.ts';
-import { writeHistories } from '../../records/write.ts';
-import { measured, median } from './rows.ts';
-import type { Row } from './rows.ts';
+import { judgeRecord, recordVerdict } from '../../history-io/check.ts';
+import { RecordReader } from '../../history-io/reader.ts';
+import { writeHistories } from '../../history-io/write.ts';
+import { measuredRow, median } from './rows.ts';
+import type { BenchRow } from './rows.ts';
 import { historyOf, JUDGED_MODELS } from './workloads.ts';
 import type { JudgedModel } from './workloads.ts';
 
@@ -16,14 +16,14 @@ const SMALL = 5000;
 const TIMES = 10;
 const ROUNDS = 3;
 
-/** What `--model` takes. `causal` is another question about a history of registers. */
+/** Values of `--model`. `causal` is a different check of a register history. */
 type Model = JudgedModel | 'causal';
 const MODELS: readonly Model[] = [...JUDGED_MODELS, 'causal'];
 const dataOf = (model: Model): JudgedModel => (model === 'causal' ? 'register' : model);
 
-/** Without our header: the initial values are inferred, as for anybody's file. */
+/** Generates an EDN history without our header, so initial values are inferred as for a foreign file. */
 function textOf(model: JudgedModel, events: number, seed: number): string {
-  // Transfers are not unique: those that were never answered soon leave a bank undecided.
+  // Bank transfers are not unique, so unanswered ones would soon make the verdict undecided.
   const history = historyOf(model, { events, seed, ...(model === 'bank' && { lost: 0 }) });
   return writeHistories([history], 'edn').replace(/^;;.*\n/, '');
 }
@@ -36,11 +36,11 @@ function costOf(model: Model, texts: readonly string[]) {
   const verdicts = texts.flatMap((text) => {
     const reader = new RecordReader({ name: model, format: null, model: dataOf(model) });
     return [...reader.push(text), ...reader.end()].map((one) =>
-      verdictOf(judgeRecord(one, options)),
+      recordVerdict(judgeRecord(one, options)),
     );
   });
   const { user, system } = process.cpuUsage(cpu);
-  const kept = getHeapStatistics().used_heap_size - heap;
+  const retained = getHeapStatistics().used_heap_size - heap;
   const collected = profiler
     .stop()
     .statistics.map(
@@ -49,18 +49,18 @@ function costOf(model: Model, texts: readonly string[]) {
     );
   return {
     time: (user + system) / texts.length,
-    memory: collected.reduce((sum, bytes) => sum + bytes, kept) / texts.length,
+    memory: collected.reduce((sum, bytes) => sum + bytes, retained) / texts.length,
     isOk: verdicts.every((verdict) => verdict === 'ok'),
   };
 }
 
-export function checkGrowth(): Row {
+export function checkGrowth(): BenchRow {
   const details: Record<string, number> = {};
   const undecided = new Set<string>();
   for (const model of MODELS) {
     const small = Array.from({ length: TIMES }, (_, at) => textOf(dataOf(model), SMALL, at + 1));
     const large = [textOf(dataOf(model), TIMES * SMALL, 1)];
-    // To warm up.
+    // Warm-up run.
     costOf(model, small);
     const rounds = Array.from({ length: ROUNDS }, () => {
       return [costOf(model, small), costOf(model, large)] as const;
@@ -71,7 +71,7 @@ export function checkGrowth(): Row {
     }
     if (rounds.flat().some(({ isOk }) => !isOk)) undecided.add(model);
   }
-  return measured('P18', Math.max(...Object.values(details)), details, {
+  return measuredRow('P18', Math.max(...Object.values(details)), details, {
     met: undecided.size === 0,
     reason: `not found ok: ${[...undecided].join(', ')}`,
   });

@@ -1,27 +1,27 @@
 /**
- * P7, too: the page while it judges a history of 20,000 lines. The judge works beside it, so no task of
- * its main thread may be long enough to be felt.
+ * Part of P7: checking an imported 20,000-line history runs in a worker and must cause no long task on the main
+ * thread.
  */
 import { createSimulation } from '../../engine/index.ts';
 import type { Run } from '../../engine/index.ts';
-import { runHistories } from '../../records/run-histories.ts';
-import { writeHistories } from '../../records/write.ts';
-import { en as says } from '../../words/judge/en.ts';
+import { runHistories } from '../../history-io/run-histories.ts';
+import { writeHistories } from '../../history-io/write.ts';
+import { en as says } from '../../i18n/consistency/en.ts';
 import type { BuiltPage } from './page.ts';
-import { comeToRest, openLink } from './playground.ts';
+import { waitUntilIdle, openLink } from './playground.ts';
 
 const LINES = 20_000;
 
-export interface Imported {
-  /** From the drop of the file to its verdict, in ms. */
+export interface ImportTimings {
+  /** Milliseconds from dropping the file to the verdict. */
   readonly tookMs: number;
-  /** Tasks of the main thread over 50 ms by then, by how long. */
+  /** Durations of the main-thread tasks that took over 50 ms. */
   readonly tasks: readonly number[];
 }
 
-export async function importing(built: BuiltPage, run: Run): Promise<Imported> {
+export async function measureImport(built: BuiltPage, run: Run): Promise<ImportTimings> {
   const page = await openLink(built, { run, playhead: 0 });
-  await comeToRest(page);
+  await waitUntilIdle(page);
   await page.evaluate(`window.dropped = new DataTransfer();
     window.dropped.items.add(new File([${JSON.stringify(historyOf(run))}], 'history.edn'));`);
   await page.evaluate(WATCH);
@@ -34,7 +34,7 @@ export async function importing(built: BuiltPage, run: Run): Promise<Imported> {
   return { tookMs, tasks };
 }
 
-/** What the clients of a run saw, an event a line, as soon as there are enough of them. */
+/** Simulates the run until its EDN history has at least `LINES` lines, and returns the history. */
 function historyOf(run: Run): string {
   const simulation = createSimulation(run);
   let text = '';
@@ -45,7 +45,7 @@ function historyOf(run: Run): string {
   return text;
 }
 
-/** Run in the page: takes note of long tasks from now on, and tells them. */
+/** Page script that starts recording long tasks in `window.longTasks`. */
 const WATCH = `window.longTasks = [];
   new PerformanceObserver((list) => {
     for (const { duration } of list.getEntries()) window.longTasks.push(duration);

@@ -1,6 +1,6 @@
-/** `bench`: each row of the speed budget as a ratio measured in one interleaved run. */
+/** The `bench` command. Most benchmarks are ratios measured in interleaved rounds. */
 import { parseArgs } from 'node:util';
-import { CLI_WORDS } from '../../words/cli/index.ts';
+import { CLI_WORDS } from '../../i18n/cli/index.ts';
 import { optionError } from '../options.ts';
 import { UsageError } from '../usage.ts';
 import { batchSpeed } from './batch.ts';
@@ -16,17 +16,17 @@ import {
 } from './engine.ts';
 import { frameTimes } from './frames.ts';
 import { checkGrowth } from './growth.ts';
-import { handOverCost } from './hand-over.ts';
+import { frameTransferCost } from './frame-transfer.ts';
 import { firstLoad } from './load.ts';
 import { pageMemory } from './memory.ts';
 import { queueCost } from './queue.ts';
-import { GOALS, notMeasured } from './rows.ts';
+import { BENCH_GOALS, notMeasured } from './rows.ts';
 import { listsCost } from './lists.ts';
-import type { Row, RowName } from './rows.ts';
+import type { BenchRow, RowName } from './rows.ts';
 import { seekTimes } from './seek.ts';
-import { modeWait } from './wait.ts';
+import { modeSwitchTime } from './mode-switch.ts';
 
-const MEASURES: Partial<Record<RowName, (root: string) => Row | Promise<Row>>> = {
+const MEASURES: Partial<Record<RowName, (root: string) => BenchRow | Promise<BenchRow>>> = {
   P1: eventCost,
   P2: browserRate,
   P3: simulatedRate,
@@ -34,29 +34,29 @@ const MEASURES: Partial<Record<RowName, (root: string) => Row | Promise<Row>>> =
   P5: observationCost,
   P6: seekTimes,
   P7: frameTimes,
-  P8: handOverCost,
+  P8: frameTransferCost,
   P9: firstLoad,
   P10: swarmRate,
   P11: offlineCost,
   P12: crowdedCost,
-  P13: modeWait,
+  P13: modeSwitchTime,
   P14: besideEtcd,
   P15: listsCost,
   P16: pageMemory,
   P18: checkGrowth,
   P19: batchSpeed,
 };
-const NAMES = Object.keys(GOALS) as RowName[];
+const NAMES = Object.keys(BENCH_GOALS) as RowName[];
 
 export const BENCH_USAGE = 'npm run --silent bench -- [--only P1,P3] [--json] [--help]';
 
-/** Resolves to the text for stdout. */
+/** Runs the selected benchmarks and returns the text for stdout. */
 export async function bench(argv: readonly string[], root: string): Promise<string> {
   if (argv.includes('--help') || argv.includes('-h')) return `${BENCH_USAGE}\n`;
   const { json, only } = options(argv);
-  const rows: Partial<Record<RowName, Row>> = {};
+  const rows: Partial<Record<RowName, BenchRow>> = {};
   for (const name of only) {
-    if (process.stderr.isTTY) process.stderr.write(`\r\u001b[K${name}: ${GOALS[name].what}`);
+    if (process.stderr.isTTY) process.stderr.write(`\r\u001b[K${name}: ${BENCH_GOALS[name].what}`);
     const measure = MEASURES[name];
     rows[name] = measure ? await measure(root) : notMeasured(name, 'not measured yet');
   }
@@ -74,17 +74,17 @@ function options(argv: readonly string[]): { json: boolean; only: RowName[] } {
   } catch (error) {
     throw optionError(error, CLI_WORDS.en);
   }
-  const asked = values.only?.split(',') ?? NAMES;
-  const stranger = asked.find((name) => !Object.hasOwn(GOALS, name));
-  if (stranger !== undefined) {
+  const selected = values.only?.split(',') ?? NAMES;
+  const unknownName = selected.find((name) => !Object.hasOwn(BENCH_GOALS, name));
+  if (unknownName !== undefined) {
     const known = NAMES.join(', ');
-    throw new UsageError(CLI_WORDS.en.usage.rows({ known, given: stranger }));
+    throw new UsageError(CLI_WORDS.en.usage.rows({ known, given: unknownName }));
   }
-  return { json: values.json ?? false, only: asked as RowName[] };
+  return { json: values.json ?? false, only: selected as RowName[] };
 }
 
-function line(name: RowName, row: Row): string {
-  const { what, better } = GOALS[name];
+function line(name: RowName, row: BenchRow): string {
+  const { what, better } = BENCH_GOALS[name];
   const bound = better === 'less' ? 'at most' : 'at least';
   const state = row.met ? 'met' : 'not met';
   const value = row.value === null ? '-' : `${row.value} ${row.unit}`;

@@ -1,14 +1,14 @@
 /**
- * P15: `check` on a long list-append history, from the file to the verdict, in a process that may use 1 GB.
- * The file is as Jepsen writes it: 20 clients, up to 4 steps a transaction, 256 appends to a list.
+ * P15: end-to-end time of `check` on a long list-append history, with a 1 GB heap. The file imitates Jepsen's
+ * output: 20 clients, up to 4 steps per transaction, 256 appends per list.
  */
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { count } from '../../words/format.ts';
-import { measured, notMeasured, timed } from './rows.ts';
-import type { Row } from './rows.ts';
+import { count } from '../../i18n/format.ts';
+import { measuredRow, notMeasured, timed } from './rows.ts';
+import type { BenchRow } from './rows.ts';
 
 const TRANSACTIONS = 100_000;
 const MEGABYTES = 1024;
@@ -16,7 +16,7 @@ const CLIENTS = 20;
 const LISTS = 10;
 const APPENDS = 256;
 
-export function listsCost(root: string): Row {
+export function listsCost(root: string): BenchRow {
   const folder = mkdtempSync(join(tmpdir(), 'cap-local-lists-'));
   try {
     const file = join(folder, 'lists.edn');
@@ -27,17 +27,17 @@ export function listsCost(root: string): Row {
       'check',
     ];
     const checked = () => spawnSync(process.execPath, [...command, file], { encoding: 'utf8' });
-    // The first call may have to build the command line.
+    // Untimed first call, which may have to build the CLI.
     spawnSync(process.execPath, [...command, '--help']);
-    let told = '';
-    const ms = timed(() => (told = checked().stdout));
-    if (!told.includes(`${count(TRANSACTIONS)} operations`)) return notMeasured('P15', told);
+    let output = '';
+    const ms = timed(() => (output = checked().stdout));
+    if (!output.includes(`${count(TRANSACTIONS)} operations`)) return notMeasured('P15', output);
     const details = {
       transactions: TRANSACTIONS,
       'file MB': statSync(file).size / 1e6,
       MB: MEGABYTES,
     };
-    return measured('P15', ms / 1000, details);
+    return measuredRow('P15', ms / 1000, details);
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
@@ -56,23 +56,23 @@ function listHistory(): string {
   for (let i = 0; i < TRANSACTIONS; i++) {
     const process = i % CLIENTS;
     if (open[process]) lines.push(open[process]);
-    const [asked, told]: [string[], string[]] = [[], []];
+    const [invoked, output]: [string[], string[]] = [[], []];
     for (let step = below(4); step >= 0; step--) {
       const list = lists[below(LISTS)]!;
       if (below(2)) {
-        asked.push(`[:r ${list.key} nil]`);
-        told.push(`[:r ${list.key} [${list.held.join(' ')}]]`);
+        invoked.push(`[:r ${list.key} nil]`);
+        output.push(`[:r ${list.key} [${list.held.join(' ')}]]`);
         continue;
       }
       list.held.push(++element);
-      asked.push(`[:append ${list.key} ${element}]`);
-      told.push(`[:append ${list.key} ${element}]`);
+      invoked.push(`[:append ${list.key} ${element}]`);
+      output.push(`[:append ${list.key} ${element}]`);
       if (list.held.length === APPENDS) Object.assign(list, { key: keys++, held: [] });
     }
     const event = (type: string, value: readonly string[]): string =>
       `{:process ${process}, :type :${type}, :f :txn, :value [${value.join(' ')}]}`;
-    lines.push(event('invoke', asked));
-    open[process] = event('ok', told);
+    lines.push(event('invoke', invoked));
+    open[process] = event('ok', output);
   }
   return [...lines, ...open].join('\n');
 }

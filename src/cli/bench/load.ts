@@ -1,35 +1,35 @@
 /**
- * P9: what the built page asks for before anybody touches it. Builds the app into a scratch folder,
- * serves it, opens it in Chromium and counts the bytes of each file asked for, as gzip -9.
+ * P9: bytes loaded before the first interaction. Builds and serves the app, opens it in Chromium and sums the gzip
+ * -9 size of every requested file.
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import type { Browser } from 'playwright';
 import { NO_CHROMIUM, withBuiltPage } from './page.ts';
-import { measured, notMeasured } from './rows.ts';
-import type { Row } from './rows.ts';
-import { when } from './watch.ts';
+import { measuredRow, notMeasured } from './rows.ts';
+import type { BenchRow } from './rows.ts';
+import { pollPage } from './watch.ts';
 
 const WIRE_MAX_KB = 350;
 const MESSAGE_MAX_MS = 2000;
-/** How long the page may take to show its first message before we stop looking. */
-const PATIENCE_MS = 20_000;
+/** Timeout for the first message to appear on the map. */
+const TIMEOUT_MS = 20_000;
 
 interface Loaded {
-  /** Names of the files asked for, as in the built folder. */
+  /** Paths of the requested files, relative to the build folder. */
   readonly files: readonly string[];
-  /** From navigation to the first pixel on the canvas of messages; null = none was seen. */
+  /** Time from navigation to the first pixel on the message canvas; null on timeout. */
   readonly messageMs: number | null;
-  /** Whether the page draws its map with scripts switched off. */
+  /** True if the map renders with JavaScript disabled. */
   readonly drawsWithoutScript: boolean;
 }
 
-export async function firstLoad(root: string): Promise<Row> {
+export async function firstLoad(root: string): Promise<BenchRow> {
   const row = await withBuiltPage(root, async ({ browser, address, folder }) => {
     const loaded: Loaded = {
-      ...(await opened(browser, address)),
-      drawsWithoutScript: await drawn(browser, address),
+      ...(await measureLoad(browser, address)),
+      drawsWithoutScript: await rendersWithoutScript(browser, address),
     };
     const kb = (names: readonly string[]): number =>
       names.reduce((sum, name) => sum + wireBytes(join(folder, name)), 0) / 1000;
@@ -42,7 +42,7 @@ export async function firstLoad(root: string): Promise<Row> {
       firstMessageMs: messageMs === null ? null : Math.round(messageMs),
       firstFrameWithoutScript: drawsWithoutScript ? 1 : 0,
     };
-    return measured('P9', script, details, {
+    return measuredRow('P9', script, details, {
       met:
         wire <= WIRE_MAX_KB &&
         messageMs !== null &&
@@ -56,31 +56,31 @@ export async function firstLoad(root: string): Promise<Row> {
   return row ?? notMeasured('P9', NO_CHROMIUM);
 }
 
-/** Fonts are compressed already. */
+/** Transfer size of a file: gzip -9, except for fonts, which are already compressed. */
 function wireBytes(file: string): number {
   const bytes = readFileSync(file);
   return file.endsWith('.woff2') ? bytes.length : gzipSync(bytes, { level: 9 }).length;
 }
 
-async function opened(
+async function measureLoad(
   browser: Browser,
   address: string,
 ): Promise<Pick<Loaded, 'files' | 'messageMs'>> {
-  const asked = new Set<string>();
+  const requested = new Set<string>();
   const context = await browser.newContext();
   context.on('response', (response) => {
     const { pathname } = new URL(response.url());
-    if (response.ok()) asked.add(pathname === '/' ? 'index.html' : pathname.slice(1));
+    if (response.ok()) requested.add(pathname === '/' ? 'index.html' : pathname.slice(1));
   });
   const page = await context.newPage();
   await page.goto(address);
-  const messageMs = (await when(page, FIRST_PIXEL, PATIENCE_MS)) as number | null;
+  const messageMs = (await pollPage(page, FIRST_PIXEL, TIMEOUT_MS)) as number | null;
   await page.waitForLoadState('networkidle');
   await context.close();
-  return { files: [...asked].sort(), messageMs };
+  return { files: [...requested].sort(), messageMs };
 }
 
-/** Run in the page, on every frame: the time at which a canvas first holds a pixel, else false. */
+/** Page script, polled every frame: the current time once a canvas has a pixel, otherwise false. */
 const FIRST_PIXEL = `(() => {
   for (const canvas of document.querySelectorAll('canvas')) {
     const { width, height } = canvas;
@@ -91,7 +91,7 @@ const FIRST_PIXEL = `(() => {
   return false;
 })()`;
 
-async function drawn(browser: Browser, address: string): Promise<boolean> {
+async function rendersWithoutScript(browser: Browser, address: string): Promise<boolean> {
   const context = await browser.newContext({ javaScriptEnabled: false });
   const page = await context.newPage();
   await page.goto(address);

@@ -1,4 +1,4 @@
-/** The built page, served and open to a real Chromium, for as long as it is measured. */
+/** Builds and serves the app and launches Chromium for the duration of a measurement. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -10,11 +10,11 @@ export const NO_CHROMIUM = 'no Chromium found: install one or set CHROMIUM_PATH'
 export interface BuiltPage {
   readonly browser: Browser;
   readonly address: string;
-  /** The folder that it was built into. */
+  /** The build output folder. */
   readonly folder: string;
 }
 
-/** Null where there is no Chromium. */
+/** Runs `measure` against a fresh build. Returns null if Chromium is not found. */
 export async function withBuiltPage<T>(
   root: string,
   measure: (page: BuiltPage) => Promise<T>,

@@ -1,17 +1,17 @@
-/** The playground's runs, opened in the built page by their links. */
+/** Helpers that open playground runs in the built page through share links. */
 import type { Page } from 'playwright';
 import { ENGINE_REVISION, builtIn } from '../../engine/index.ts';
 import type { Micros, Mode, Run } from '../../engine/index.ts';
 import { encodeLink } from '../../share/link.ts';
-import type { Link } from '../../share/link.ts';
+import type { LinkContent } from '../../share/link.ts';
 import type { BuiltPage } from './page.ts';
-import { when } from './watch.ts';
+import { pollPage } from './watch.ts';
 
-export const PATIENCE_MS = 900_000;
-/** No worker has said anything for so long: nothing is being simulated any more. */
+export const PAGE_TIMEOUT_MS = 900_000;
+/** Simulation counts as finished once no worker has posted a message for this long. */
 const QUIET_MS = 1000;
 
-/** The settings that the traffic control makes. */
+/** Settings applied by the UI's traffic control. */
 export const TRAFFIC = {
   light: [{ path: 'crowd.size', value: 12 }],
   heavy: [
@@ -31,7 +31,7 @@ export const playground = (scenario: MapName, traffic: keyof typeof TRAFFIC, mod
   engineRevision: ENGINE_REVISION,
 });
 
-/** The same with the map's first named partition, for this stretch. */
+/** Returns the run with the scenario's first named partition in effect from `from` to `until`. */
 export function partitioned(run: Run, from: Micros, until: Micros): Run {
   const { fibres } = builtIn(run.scenario as MapName)!.cuts[0]!;
   const interventions = [
@@ -41,8 +41,11 @@ export function partitioned(run: Run, from: Micros, until: Micros): Run {
   return { ...run, interventions: [...interventions] };
 }
 
-/** A worker that is starting, fetching or making a frame is silent too. */
-const HEAR_WORKERS = `window.heardMs = Infinity;
+/**
+ * Page script that tracks worker activity. `awaited` holds workers that are silent but busy: starting, fetching or
+ * building a frame.
+ */
+const TRACK_WORKERS = `window.heardMs = Infinity;
   window.awaited = new Set();
   window.Worker = class extends Worker {
     constructor(...given) {
@@ -64,21 +67,21 @@ const HEAR_WORKERS = `window.heardMs = Infinity;
     }
   };`;
 
-/** Expressions for the page. The hash is empty while a run is awaited. */
+/** Page expression for the run's trace hash, which is empty until the run is ready. */
 export const HASH = `(document.querySelector('footer .run-hash')?.value ?? '')`;
 export const CHARTS = `document.querySelector('.dashboard .live-line') !== null`;
-const AT_REST = `${HASH} !== '' && ${CHARTS} && awaited.size === 0 && performance.now() - window.heardMs > ${QUIET_MS}`;
+const IS_IDLE = `${HASH} !== '' && ${CHARTS} && awaited.size === 0 && performance.now() - window.heardMs > ${QUIET_MS}`;
 
 export async function waitFor(page: Page, expression: string, what: string): Promise<void> {
-  if (!(await when(page, expression, PATIENCE_MS))) throw new Error(`${what} did not come`);
+  if (!(await pollPage(page, expression, PAGE_TIMEOUT_MS))) throw new Error(`${what} did not come`);
 }
 
-export const comeToRest = (page: Page): Promise<void> => waitFor(page, AT_REST, 'the run');
+export const waitUntilIdle = (page: Page): Promise<void> => waitFor(page, IS_IDLE, 'the run');
 
-/** `script` runs in the page before its own. */
+/** Opens a share link in a new page. `script` runs before the page's own scripts. */
 export async function openLink(
   { browser, address }: BuiltPage,
-  link: Pick<Link, 'run' | 'playhead'> & Partial<Link>,
+  link: Pick<LinkContent, 'run' | 'playhead'> & Partial<LinkContent>,
   script = '',
 ): Promise<Page> {
   const encoded = encodeLink(link);
@@ -87,7 +90,7 @@ export async function openLink(
     viewport: { width: 1280, height: 720 },
     serviceWorkers: 'block',
   });
-  await page.addInitScript(HEAR_WORKERS + script);
+  await page.addInitScript(TRACK_WORKERS + script);
   await page.goto(`${address}#${encoded.value}`);
   return page;
 }

@@ -1,22 +1,22 @@
 /**
- * P4: a hold (take the next event, push one later) of our event queue against flatqueue, which is
- * not stable on ties, and tinyqueue with a comparator by time and order. The same delays for all.
+ * P4: cost of a "hold" (pop the next event, push a later one) in our event queue, against flatqueue (unstable on
+ * ties) and tinyqueue (ordered by time, then sequence). All use the same delays.
  */
 import FlatQueue from 'flatqueue';
 import TinyQueue from 'tinyqueue';
-import { mix } from '../../engine/kernel/draws.ts';
+import { mixHash } from '../../engine/kernel/random.ts';
 import { EventQueue } from '../../engine/kernel/event-queue.ts';
-import { interleaved, measured } from './rows.ts';
-import type { Row } from './rows.ts';
+import { interleaved, measuredRow } from './rows.ts';
+import type { BenchRow } from './rows.ts';
 
 const SIZES = [10, 100, 1000, 10_000];
 const HOLDS = 400_000;
 const ROUNDS = 5;
 const TINY_MAX = 0.6;
-/** A power of two, so that a mask walks through the delays. */
+/** Number of precomputed delays. A power of two, so that a bit mask wraps the index. */
 const DELAYS = 4096;
 
-/** Exponential delays, mean 20 ms, in whole micros. */
+/** Exponentially distributed delays with a mean of 20 ms, in whole microseconds. */
 export const HOLD_DELAYS = Float64Array.from({ length: DELAYS }, (_, index) =>
   Math.max(1, Math.round(-20_000 * Math.log(1 - (index + 0.5) / DELAYS))),
 );
@@ -24,12 +24,12 @@ shuffle(HOLD_DELAYS);
 
 function shuffle(values: Float64Array): void {
   for (let last = values.length - 1; last > 0; last--) {
-    const other = (mix(last, DELAYS) >>> 0) % (last + 1);
+    const other = (mixHash(last, DELAYS) >>> 0) % (last + 1);
     [values[last], values[other]] = [values[other]!, values[last]!];
   }
 }
 
-/** Our queue with `size` events in it, held `holds` times. */
+/** Returns a function that does `holds` pop-push pairs on an `EventQueue` of `size` events. */
 export function holdOurs(size: number, holds: number): () => void {
   const queue = new EventQueue();
   for (let value = 0; value < size; value++) queue.push(HOLD_DELAYS[value & (DELAYS - 1)]!, value);
@@ -41,7 +41,7 @@ export function holdOurs(size: number, holds: number): () => void {
   };
 }
 
-/** flatqueue in its two forms: arrays that grow, or typed arrays of a fixed capacity. */
+/** The hold benchmark for flatqueue: with typed arrays if `capacity` is given, else growable ones. */
 function holdFlat(size: number, holds: number, capacity?: number): () => void {
   const queue = new FlatQueue(capacity);
   for (let value = 0; value < size; value++) queue.push(value, HOLD_DELAYS[value & (DELAYS - 1)]!);
@@ -77,7 +77,7 @@ function holdTiny(size: number, holds: number): () => void {
 const geometricMean = (values: readonly number[]): number =>
   Math.exp(values.reduce((sum, value) => sum + Math.log(value), 0) / values.length);
 
-export function queueCost(): Row {
+export function queueCost(): BenchRow {
   const details: Record<string, number> = {};
   const flat: number[] = [];
   const tiny: number[] = [];
@@ -97,7 +97,7 @@ export function queueCost(): Row {
   }
   const ofTiny = geometricMean(tiny);
   details['tinyqueue'] = Number(ofTiny.toPrecision(3));
-  return measured('P4', geometricMean(flat), details, {
+  return measuredRow('P4', geometricMean(flat), details, {
     met: ofTiny <= TINY_MAX,
     reason: `above ${TINY_MAX} of a hold of tinyqueue`,
   });

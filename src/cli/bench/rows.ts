@@ -1,14 +1,14 @@
-/** The rows of the benchmark: what each measures, its budget, and how a result is judged. */
+/** Benchmark goals and budgets, and helpers to time and judge a result. */
 
-export interface Row {
-  /** Null when it could not be measured. */
+export interface BenchRow {
+  /** Null if the benchmark could not be run. */
   readonly value: number | null;
   readonly unit: string;
   readonly budget: number;
   readonly moonshot: number;
   readonly met: boolean;
   readonly reason?: string;
-  /** The numbers behind the value. */
+  /** Raw measurements from which `value` was computed. */
   readonly details?: Readonly<Record<string, number | null>>;
 }
 
@@ -20,8 +20,11 @@ export interface Goal {
   readonly better: 'less' | 'more';
 }
 
-/** The budget of a guard (P1, P3, P5, P14) is measured with it; here is the baseline's slowest on record. */
-export const GOALS = {
+/**
+ * For the regression guards (P1, P3, P5, P14) the real budget comes from a baseline run; the figure here is the
+ * baseline's slowest on record.
+ */
+export const BENCH_GOALS = {
   P1: goal('an event of saturated five-replica Raft', 'queue holds an event', 77, 6, 'less'),
   P2: goal('the engine in a browser worker', 'of its speed in Node', 0.85, 0.95, 'more'),
   P3: goal('mumbai-island-cut', 'simulated seconds a second', 420, 10_000, 'more'),
@@ -60,9 +63,9 @@ export const GOALS = {
   ),
 } as const;
 
-export type RowName = keyof typeof GOALS;
+export type RowName = keyof typeof BENCH_GOALS;
 
-/** What is known to stand in the way of a budget; the README has the figures. */
+/** Known reasons for missing a budget. The README has the figures. */
 const WHY_MISSED: Partial<Record<RowName, string>> = {
   P6: 'a seek replays up to 20,000 events, which a slow or busy core does not do in time',
   P11: 'small histories are over before the search is compiled',
@@ -82,31 +85,31 @@ function goal(
 
 const rounded = (value: number): number => Number(value.toPrecision(4));
 
-/** A measured row. `also` = false when a second condition of the budget does not hold. */
-export function measured(
+/** Judges a measurement against its budget. `also` is an extra condition that must be met too. */
+export function measuredRow(
   name: RowName,
   value: number,
-  details: NonNullable<Row['details']>,
+  details: NonNullable<BenchRow['details']>,
   also: { readonly met: boolean; readonly reason: string } = { met: true, reason: '' },
-): Row {
-  const { unit, budget, moonshot, better } = GOALS[name];
+): BenchRow {
+  const { unit, budget, moonshot, better } = BENCH_GOALS[name];
   const within = better === 'less' ? value <= budget : value >= budget;
   const row = { value: rounded(value), unit, budget, moonshot, met: within && also.met, details };
   const reason = also.met ? (within ? undefined : WHY_MISSED[name]) : also.reason;
   return reason === undefined ? row : { ...row, reason };
 }
 
-/** A guard may be so many times as slow as the baseline. */
+/** Maximum slowdown relative to the baseline that a regression guard tolerates. */
 const SLOWER_AT_MOST = 1.1;
 
-/** A row whose budget follows from `baseline`, the released engine's figure in the same run. */
-export function guarded(
+/** Judges a measurement against `baseline`, the released engine's result in the same run. */
+export function guardedRow(
   name: RowName,
   value: number,
   baseline: number,
-  details: NonNullable<Row['details']>,
-): Row {
-  const { unit, moonshot, better } = GOALS[name];
+  details: NonNullable<BenchRow['details']>,
+): BenchRow {
+  const { unit, moonshot, better } = BENCH_GOALS[name];
   const isCost = better === 'less';
   const slower = isCost ? value / baseline : baseline / value;
   const budget = rounded(isCost ? baseline * SLOWER_AT_MOST : baseline / SLOWER_AT_MOST);
@@ -115,8 +118,8 @@ export function guarded(
   return { value: rounded(value), unit, budget, moonshot, met, details: all };
 }
 
-export function notMeasured(name: RowName, reason: string): Row {
-  const { unit, budget, moonshot } = GOALS[name];
+export function notMeasured(name: RowName, reason: string): BenchRow {
+  const { unit, budget, moonshot } = BENCH_GOALS[name];
   return { value: null, unit, budget, moonshot, met: false, reason };
 }
 
@@ -128,31 +131,31 @@ export function median(values: readonly number[]): number {
 
 const wallMs = (): number => performance.now();
 
-/** Milliseconds of one call, by default on the wall clock. */
+/** Times one call in milliseconds, by default on the wall clock. */
 export function timed(work: () => void, clock = wallMs): number {
   const startedAt = clock();
   work();
   return clock() - startedAt;
 }
 
-/** Rounds without news after which the compiler is taken to be done, and the most it is given. */
-const CALM = 4;
+/** Warm-up ends after `STABLE_ROUNDS` rounds without a speedup, or after `WARM_UPS` rounds in all. */
+const STABLE_ROUNDS = 4;
 const WARM_UPS = 40;
-/** Gains below this are the machine's own ups and downs. */
-const NEWS = 0.95;
+/** A round counts as a speedup only below this fraction of the best time; smaller gains are noise. */
+const SPEEDUP_THRESHOLD = 0.95;
 
 /**
- * Runs all contestants until none gets any faster: a long run is compiled again and again, and a rate
- * should not depend on how often. Returns how many rounds that took.
+ * Runs all contestants until none gets faster, so that results do not depend on how often the JIT has recompiled
+ * them. Returns the number of rounds.
  */
 export function warmUp(contestants: readonly (() => void)[]): number {
   const best = contestants.map(() => Infinity);
   let rounds = 0;
-  for (let calm = 0; calm < CALM && rounds < WARM_UPS; rounds++) {
-    calm++;
+  for (let stable = 0; stable < STABLE_ROUNDS && rounds < WARM_UPS; rounds++) {
+    stable++;
     contestants.forEach((work, index) => {
       const spent = timed(work);
-      if (spent < NEWS * best[index]!) calm = 0;
+      if (spent < SPEEDUP_THRESHOLD * best[index]!) stable = 0;
       best[index] = Math.min(best[index]!, spent);
     });
   }
@@ -160,8 +163,8 @@ export function warmUp(contestants: readonly (() => void)[]): number {
 }
 
 /**
- * Median time of each contestant over interleaved rounds: whatever slows the machine down for a
- * while slows all of them down. The first round warms up and is not counted.
+ * Returns each contestant's median time. Rounds are interleaved so that machine noise affects all contestants
+ * alike. An extra first round warms up and is not counted.
  */
 export function interleaved(
   contestants: readonly (() => void)[],

@@ -1,4 +1,4 @@
-/** What is run to say how fast the engine is, in Node and in a browser's worker alike. */
+/** Workloads for the engine speed benchmarks, shared by Node and the browser worker. */
 import { builtIn, createSimulation, ENGINE_REVISION } from '../../engine/index.ts';
 import type { Mode, Run, Scenario } from '../../engine/index.ts';
 
@@ -14,13 +14,13 @@ export function freshRun(scenario: Run['scenario'], mode: Mode): Run {
 }
 
 /**
- * To its end with trace, history, check and measures. Without the chronicle, as the swarm and `--runs`
- * do: its sentences are for a page, and nobody reads them here.
+ * Runs to completion with trace, history, checker and metrics. The event log, which only the UI needs, is off, as
+ * in the swarm and `--runs`.
  */
 export function runToEnd(run: Run): ReturnType<typeof createSimulation> {
   const simulation = createSimulation(run, { chronicle: false });
   simulation.runUntil(simulation.scenario.duration);
-  // Reading the results is part of a run.
+  // Computing the results counts towards the measured time.
   simulation.traceHash();
   simulation.measures();
   return simulation;
@@ -28,12 +28,12 @@ export function runToEnd(run: Run): ReturnType<typeof createSimulation> {
 
 const DURATION = 3_000_000;
 
-/** Cables of a scenario are limited: many places are joined through one in their middle. */
+/** A scenario's number of links is limited, so large clusters connect through a hub site. */
 const HUB = 'hub';
 
 /**
- * Saturated Raft: replicas 10-15 ms apart, and customers enough that the leader always has entries to
- * replicate. Each pair has a cable of its own, or all meet in a `hub`; among many replicas fewer ask.
+ * A scenario with replicas 10-15 ms apart and enough clients that the Raft leader always has entries to replicate.
+ * The topology is a full mesh (`pairs`) or a star with fewer clients (`hub`).
  */
 export function saturated(replicas = 5, joined: 'pairs' | 'hub' = 'pairs'): Scenario {
   const mumbai = builtIn('mumbai')!;
@@ -72,7 +72,7 @@ export function saturated(replicas = 5, joined: 'pairs' | 'hub' = 'pairs'): Scen
         gapMin: 80_000,
         gapMax: 90_000,
         start: 500_000,
-        // Without an end they could be asked on until the longest run is over: refused as too many.
+        // Without an end time, validation would reject the workload as having too many requests.
         end: DURATION,
         keys: [keys[index % keys.length]!],
         readShare: 0,

@@ -1,6 +1,6 @@
 /**
- * P6: a run of a million events as the page hosts it, and looks at random moments of it. Each frame has
- * to be, bit for bit, the one that a simulation shows which went straight there and kept nothing.
+ * P6: time to seek to random points in a run of a million events. Each frame must be bit-identical to the frame
+ * from a plain simulation without keyframes.
  */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
@@ -9,15 +9,15 @@ import type { Micros, Run } from '../../engine/index.ts';
 import { encodeFrame } from '../../worker/run/frame.ts';
 import { takePicture } from '../../worker/run/picture.ts';
 import { RunHost, STRIDE } from '../../worker/run/run-host.ts';
-import { interleaved, measured, timed } from './rows.ts';
-import type { Row } from './rows.ts';
+import { interleaved, measuredRow, timed } from './rows.ts';
+import type { BenchRow } from './rows.ts';
 
-/** As long as a run may be played: nine copies whose leader is heard so often that it makes a million events. */
+/** The longest playable run. With nine replicas and this heartbeat it has a million events. */
 const END: Micros = LIMITS.played;
 const HEARTBEAT: Micros = 18_900;
 const EVENTS = 1_000_000;
 const SEEKS = 200;
-/** Of three, one garbage collection more or less decides. */
+/** With only three rounds, a single garbage collection can decide the result. */
 const ROUNDS = 11;
 const OVERHEAD_MAX = 0.1;
 const HEAP_MAX_MB = 150;
@@ -31,8 +31,8 @@ const RUN: Run = {
   engineRevision: ENGINE_REVISION,
 };
 
-/** The same moments every time (Lehmer's generator), in no order. */
-function moments(): readonly Micros[] {
+/** Deterministic pseudo-random seek times (Lehmer generator), unsorted. */
+function seekTargets(): readonly Micros[] {
   let state = 48_271;
   return Array.from({ length: SEEKS }, () => {
     state = (state * 48_271) % 2_147_483_647;
@@ -41,32 +41,32 @@ function moments(): readonly Micros[] {
 }
 
 function hosted(): RunHost {
-  const tape = { run: RUN, playhead: END, frontier: END, branches: [], undone: [] };
-  const host = new RunHost(tape, { createSimulation, wallMs: () => performance.now() });
-  // Beyond the end nobody looks.
+  const checkpoint = { run: RUN, playhead: END, frontier: END, branches: [], undone: [] };
+  const host = new RunHost(checkpoint, { createSimulation, wallMs: () => performance.now() });
+  // Simulate only up to `END`; no seek goes further.
   while (host.ahead.now < END) host.work(8);
   return host;
 }
 
-/** The same way in the same strides, with nothing kept of it. */
+/** Simulates the same run in the same strides without recording, as the overhead baseline. */
 function unrecorded(): void {
   const simulation = createSimulation(RUN);
   while (simulation.now < END) simulation.runUntil(simulation.now + STRIDE);
 }
 
-/** Bytes in use, once all that nobody needs is gone. */
+/** Heap bytes in use after a forced garbage collection. */
 function heap(): number {
   setFlagsFromString('--expose-gc');
   (runInNewContext('gc') as () => void)();
   return process.memoryUsage().heapUsed;
 }
 
-export function seekTimes(): Row {
+export function seekTimes(): BenchRow {
   const [recorded, bare] = interleaved([() => void hosted(), unrecorded], ROUNDS);
   const before = heap();
   const host = hosted();
   const held = (heap() - before) / 1e6;
-  const at = moments();
+  const at = seekTargets();
   const blocks = new Map<Micros, Float64Array>();
   const times = at
     .map((time) => timed(() => blocks.set(time, host.frame(time, Infinity).block)))
@@ -82,7 +82,7 @@ export function seekTimes(): Row {
     framesEqual: equalFrames(blocks),
     frames: SEEKS,
   };
-  return measured('P6', times[Math.ceil(0.95 * SEEKS) - 1]!, details, {
+  return measuredRow('P6', times[Math.ceil(0.95 * SEEKS) - 1]!, details, {
     met:
       details.events >= EVENTS &&
       overhead <= OVERHEAD_MAX &&
@@ -96,7 +96,7 @@ export function seekTimes(): Row {
 
 const tenths = (value: number): number => Math.round(value * 10) / 10;
 
-/** How many of these frames a simulation shows, too, that goes straight from one to the next. */
+/** Counts the frames that match those of a plain forward simulation. */
 function equalFrames(blocks: ReadonlyMap<Micros, Float64Array>): number {
   const simulation = createSimulation(RUN);
   let equal = 0;

@@ -1,8 +1,8 @@
-/** The same run in a browser's worker: answers every message with the wall milliseconds it took. */
+/** Benchmark worker: on each message, runs saturated Raft and replies with the elapsed milliseconds. */
 import { freshRun, runToEnd, saturated } from './saturated.ts';
 import { timed } from './rows.ts';
 
-/** What this file needs of a worker: the command line has no types for one. */
+/** Minimal worker typings; the CLI's TypeScript config has none. */
 declare const self: {
   addEventListener(type: 'message', listener: () => void): void;
   postMessage(ms: number, transfer: []): void;

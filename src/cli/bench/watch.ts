@@ -1,18 +1,18 @@
-/** What a page shows and does while it is left alone: its frames, its long tasks, its React commits. */
+/** Records an idle page's frame times, long tasks and React commits. */
 import type { Page } from 'playwright';
 
-export interface Watched {
-  /** Time between two frames, in ms. */
+export interface PageProfile {
+  /** Intervals between frames, in ms. */
   readonly gaps: readonly number[];
-  /** Tasks of the main thread over 50 ms, by how long. */
+  /** Durations of the main-thread tasks that took over 50 ms. */
   readonly tasks: readonly number[];
-  /** Busy main thread, in ms a frame. */
+  /** Main-thread busy time per frame, in ms. */
   readonly main: number;
-  /** How often React changed the page, a second. */
+  /** React commits per second. */
   readonly commits: number;
 }
 
-/** Counts React's commits by the door it has for its developer tools: before the page loads. */
+/** Init script that counts React commits through the DevTools hook. Must run before the page loads. */
 export const COUNT_COMMITS = `window.commits = 0;
     window.__REACT_DEVTOOLS_GLOBAL_HOOK__ = {
       supportsFiber: true,
@@ -23,12 +23,12 @@ export const COUNT_COMMITS = `window.commits = 0;
     };`;
 
 /**
- * What this expression says in the page, once that is something; null when it is not within `patienceMs`.
- * Playwright's own way would make code of a text in the page again and again: the page's policy forbids it.
+ * Polls `expression` in the page and returns its first truthy value, or null after `timeoutMs`. Playwright's
+ * `waitForFunction` evaluates strings, which the page's CSP forbids.
  */
-export function when(page: Page, expression: string, patienceMs: number): Promise<unknown> {
+export function pollPage(page: Page, expression: string, timeoutMs: number): Promise<unknown> {
   return page.evaluate(`new Promise((resolve) => {
-    const end = performance.now() + ${patienceMs};
+    const end = performance.now() + ${timeoutMs};
     const look = () => {
       const found = ${expression};
       if (found || performance.now() > end) resolve(found || null);
@@ -38,9 +38,9 @@ export function when(page: Page, expression: string, patienceMs: number): Promis
   })`);
 }
 
-/** `page`: opened with `COUNT_COMMITS`. */
-export async function watch(page: Page, seconds: number): Promise<Watched> {
-  // What just opened settles first.
+/** Profiles the page for `seconds`. The page must have been opened with `COUNT_COMMITS`. */
+export async function watch(page: Page, seconds: number): Promise<PageProfile> {
+  // Let the newly opened page settle for a second.
   await page.evaluate(watchFor(1));
   const session = await page.context().newCDPSession(page);
   await session.send('Performance.enable');
@@ -49,13 +49,13 @@ export async function watch(page: Page, seconds: number): Promise<Watched> {
     return 1000 * (metrics.find(({ name }) => name === 'TaskDuration')?.value ?? 0);
   };
   const before = await busy();
-  const seen = (await page.evaluate(watchFor(seconds))) as Omit<Watched, 'main'>;
+  const seen = (await page.evaluate(watchFor(seconds))) as Omit<PageProfile, 'main'>;
   const main = ((await busy()) - before) / Math.max(1, seen.gaps.length);
   await session.detach();
   return { ...seen, main };
 }
 
-/** Run in the page: the gaps between frames, the long tasks and the commits of so many seconds. */
+/** Page script that collects frame intervals, long tasks and React commits for `seconds`. */
 const watchFor = (seconds: number): string => `new Promise((resolve) => {
   const gaps = [];
   const tasks = [];
@@ -76,7 +76,7 @@ const watchFor = (seconds: number): string => `new Promise((resolve) => {
   requestAnimationFrame(frame);
 })`;
 
-/** The gap that this share of all frames stays under, in ms. */
-export function gapAt({ gaps }: Watched, share: number): number {
+/** The frame interval at quantile `share` (0 to 1), in ms. */
+export function gapAt({ gaps }: PageProfile, share: number): number {
   return gaps.toSorted((a, b) => a - b)[Math.ceil(share * gaps.length) - 1] ?? 0;
 }

@@ -1,20 +1,20 @@
 /**
- * Histories of a correct system, for every model, as Jepsen writes them. Each operation takes effect at a
- * random moment between its two events, values are unique where the model has any, and a key is retired after
- * a number of writes, as in Elle's workloads.
+ * Generates Jepsen-style histories of a correct system for every model. Each operation takes effect at a random
+ * point between invocation and completion. Values are unique where the model allows, and keys are retired after a
+ * number of writes, as in Elle's workloads.
  */
 import type { RecordedEvent, RecordedHistory, RecordedModel } from '../../engine/index.ts';
 
 export type JudgedModel = Exclude<RecordedModel, 'unchecked' | 'merging'>;
 
-export interface Workload {
+export interface HistoryWorkload {
   readonly events: number;
   readonly seed?: number;
   readonly clients?: number;
-  /** Keys in use at a time, and writes to one before it is retired. */
+  /** `keys` keys are active at a time; each is retired after `writes` writes. */
   readonly keys?: number;
   readonly writes?: number;
-  /** Of a thousand operations, how many are never answered; about half of those take no effect. */
+  /** Operations per thousand that get no reply. About half of those take no effect. */
   readonly lost?: number;
 }
 
@@ -22,7 +22,7 @@ interface Request {
   readonly f: string;
   readonly key: string | null;
   readonly value: unknown;
-  /** Takes effect, and gives the answer; undefined: it is refused. */
+  /** Applies the operation and returns its result. Undefined means that the operation failed. */
   readonly apply: () => unknown;
 }
 
@@ -34,13 +34,13 @@ class Store {
   private readonly active: { name: number; writes: number }[];
   private readonly held = new Map<string, unknown>();
 
-  constructor({ seed = 1, keys = 10, writes = 32 }: Workload) {
+  constructor({ seed = 1, keys = 10, writes = 32 }: HistoryWorkload) {
     this.state = 48_271 * seed;
     this.writes = writes;
     this.active = Array.from({ length: keys }, (_, name) => ({ name, writes: 0 }));
   }
 
-  /** Lehmer's generator: the same numbers on every machine. */
+  /** Deterministic pseudo-random integer in [0, end) (Lehmer generator). */
   below(end: number): number {
     return (this.state = (this.state * 48_271) % 2_147_483_647) % end;
   }
@@ -68,15 +68,15 @@ class Store {
   }
 }
 
-type Asks = (store: Store) => Request;
+type RequestGenerator = (store: Store) => Request;
 
-/** Half are reads of a key, the others what `write` makes. */
+/** Returns a generator whose requests are half reads and half the result of `write`. */
 const keyed =
   (
     read: string,
     first: unknown,
     write: (store: Store, key: string) => Omit<Request, 'key'>,
-  ): Asks =>
+  ): RequestGenerator =>
   (store) => {
     const isWrite = store.below(2) === 0;
     const key = store.key(isWrite);
@@ -84,7 +84,7 @@ const keyed =
     return { f: read, key, value: null, apply: () => store.get(key, first) };
   };
 
-const register = (others: readonly string[]): Asks =>
+const register = (others: readonly string[]): RequestGenerator =>
   keyed('read', null, (store, key) => {
     const [f, made] = [others[store.below(others.length + 1)] ?? 'write', store.fresh()];
     const now = (): unknown => store.get(key, null);
@@ -103,7 +103,7 @@ const adding = <State>(
   first: State,
   made: (store: Store) => unknown,
   added: (state: State, value: never) => State,
-): Asks =>
+): RequestGenerator =>
   keyed(read, first, (store, key) => {
     const value = made(store);
     const apply = () => store.set(key, added(store.get(key, first), value as never), value);
@@ -120,7 +120,7 @@ const counter = adding(
   (sum, value: number) => sum + value,
 );
 
-const queue: Asks = (store) => {
+const queue: RequestGenerator = (store) => {
   const request = adding(['dequeue', 'enqueue'], [], fresh, appended)(store);
   if (request.f === 'enqueue') return request;
   const apply = (): unknown => {
@@ -131,7 +131,7 @@ const queue: Asks = (store) => {
 };
 
 const transactions =
-  (read: string, write: string): Asks =>
+  (read: string, write: string): RequestGenerator =>
   (store) => {
     const steps = Array.from({ length: 1 + store.below(4) }, () => {
       const isWrite = store.below(2) === 0;
@@ -149,7 +149,7 @@ const transactions =
 const BALANCES = { a: 20, b: 20, c: 20, d: 20, e: 20 };
 const ACCOUNTS = Object.keys(BALANCES);
 
-const bank: Asks = (store) => {
+const bank: RequestGenerator = (store) => {
   const now = () => store.get<Readonly<Record<string, number>>>('', BALANCES);
   if (store.below(2) === 0) return { f: 'read', key: null, value: null, apply: now };
   const at = store.below(ACCOUNTS.length);
@@ -162,13 +162,13 @@ const bank: Asks = (store) => {
   return { f: 'transfer', key: null, value, apply };
 };
 
-const mutex: Asks = (store) => {
+const mutex: RequestGenerator = (store) => {
   const [key, takes] = [store.key(true), store.below(2) === 0];
   const apply = () => (store.get(key, false) === takes ? undefined : store.set(key, takes, null));
   return { f: takes ? 'acquire' : 'release', key, value: null, apply };
 };
 
-const WORKLOADS: Readonly<Record<JudgedModel, readonly [init: unknown, asks: Asks]>> = {
+const WORKLOADS: Readonly<Record<JudgedModel, readonly [init: unknown, asks: RequestGenerator]>> = {
   register: [null, register([])],
   'update-register': [null, register(['update', 'update'])],
   'cas-register': [null, register(['cas'])],
@@ -198,9 +198,9 @@ const WORKLOADS: Readonly<Record<JudgedModel, readonly [init: unknown, asks: Ask
 
 export const JUDGED_MODELS = Object.keys(WORKLOADS) as readonly JudgedModel[];
 
-export function historyOf(model: JudgedModel, workload: Workload): RecordedHistory {
+export function historyOf(model: JudgedModel, workload: HistoryWorkload): RecordedHistory {
   const { clients: count = 10, lost = 10 } = workload;
-  const [init, asks] = WORKLOADS[model];
+  const [init, nextRequest] = WORKLOADS[model];
   const store = new Store(workload);
   const events: RecordedEvent[] = [];
   const clients = Array.from({ length: count }, (_, process) => ({
@@ -212,7 +212,7 @@ export function historyOf(model: JudgedModel, workload: Workload): RecordedHisto
     const client = clients[store.below(count)]!;
     const { process, open, done } = client;
     if (!open) {
-      const { f, key, value } = (client.open = asks(store));
+      const { f, key, value } = (client.open = nextRequest(store));
       events.push({ process, type: 'invoke', f, key, value });
     } else if (done) {
       const { isLost } = done;

@@ -1,11 +1,11 @@
 /**
- * Exact 32-bit integer hashes: where a key sits on the ring, and what a Merkle leaf holds. Integer
- * arithmetic only, so that every JavaScript engine agrees. Not cryptographic.
+ * Non-cryptographic 32-bit hashes for ring placement and Merkle leaves. Integer arithmetic only, so that all
+ * JavaScript engines agree.
  */
 
 const TWO_32 = 2 ** 32;
 
-/** Spreads one 32-bit word over all its bits (the finalizer of MurmurHash3). Unsigned. */
+/** MurmurHash3's 32-bit finalizer. The result is unsigned. */
 export function mix32(word: number): number {
   let hash = word >>> 0;
   hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
@@ -13,8 +13,8 @@ export function mix32(word: number): number {
   return (hash ^ (hash >>> 16)) >>> 0;
 }
 
-/** Hash of a text (FNV-1a over its UTF-16 units, then mixed). Unsigned 32 bits. */
-export function hashText(text: string): number {
+/** FNV-1a over UTF-16 code units, followed by `mix32`. The result is an unsigned 32-bit integer. */
+export function hashText32(text: string): number {
   let hash = 0x811c9dc5;
   for (let at = 0; at < text.length; at += 1) {
     hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
@@ -22,7 +22,7 @@ export function hashText(text: string): number {
   return mix32(hash);
 }
 
-/** Hash of safe integers, in order; each goes in as two words. Unsigned 32 bits. */
+/** Order-dependent hash of safe integers, each taken as two words. The result is unsigned 32-bit. */
 export function hashIntegers(integers: readonly number[]): number {
   let hash = 0x9e3779b9;
   for (const integer of integers) {

@@ -1,12 +1,12 @@
 /**
- * Merkle trees (Dynamo §4.7): two replicas find the keys on which they differ by comparing hashes
- * from the root down, so copies that agree exchange one hash.
- * Simplified: 64 leaves whatever the number of keys, and built when asked for, not kept up to date.
+ * Merkle trees (Dynamo §4.7): two replicas find their differing keys by comparing hashes from the root down, so
+ * replicas in sync exchange one hash. Simplified to a fixed 64 leaves, and built on demand instead of
+ * incrementally.
  */
-import { hashIntegers, hashText, mix32 } from './hash.ts';
+import { hashIntegers, hashText32, mix32 } from './hash.ts';
 import type { Stamp } from './stamp.ts';
 
-/** Children of an inner node. */
+/** Number of children of an inner node. */
 export const BRANCHES = 4;
 /** Depth of the leaves; the root is at depth 0. */
 export const LEAF_DEPTH = 3;
@@ -15,29 +15,29 @@ const LEAVES = BRANCHES ** LEAF_DEPTH;
 /** Hashes by depth, then by position. */
 export type MerkleTree = readonly Uint32Array[];
 
-/** One node as a message carries it. */
+/** A tree node as sent in a message. */
 export interface MerkleNode {
   readonly index: number;
   readonly hash: number;
 }
 
-/** What a tree is built from: which version of a key is held. */
+/** A key and the version of it that the replica holds. */
 export interface MerkleEntry {
   readonly key: string;
   readonly id: number;
   readonly stamp: Stamp;
 }
 
-/** The leaf that covers a key. */
+/** Index of the leaf that covers `key`. */
 export function leafOf(key: string): number {
-  return hashText(key) % LEAVES;
+  return hashText32(key) % LEAVES;
 }
 
-/** The tree over `entries`, in any order: a leaf adds up its entries' hashes. */
+/** Builds the tree. The order of `entries` does not matter, because a leaf sums its entries' hashes. */
 export function merkleTree(entries: Iterable<MerkleEntry>): MerkleTree {
   const leaves = new Uint32Array(LEAVES);
   for (const { key, id, stamp } of entries) {
-    const hash = hashText(key);
+    const hash = hashText32(key);
     const leaf = hash % LEAVES;
     leaves[leaf]! += mix32(hash ^ hashIntegers([id, stamp[0], stamp[1]]));
   }
@@ -51,7 +51,7 @@ function levelAbove(below: Uint32Array): Uint32Array {
   for (let parent = 0; parent < level.length; parent += 1) {
     const from = parent * BRANCHES;
     let hash = 0;
-    // In order, so that two children that swap places do not look the same.
+    // Combine in order, so that swapping two children changes the hash.
     for (let child = 0; child < BRANCHES; child += 1) {
       hash = mix32(Math.imul(hash, 31) ^ below[from + child]!);
     }
@@ -60,13 +60,13 @@ function levelAbove(below: Uint32Array): Uint32Array {
   return level;
 }
 
-/** The root, as the first message of a comparison carries it. */
+/** The root node, as sent in the first message of a comparison. */
 export function rootOf(tree: MerkleTree): readonly MerkleNode[] {
   return [{ index: 0, hash: tree[0]![0]! }];
 }
 
-/** Positions at `depth` where `tree` differs from the nodes another replica sent. */
-export function differing(
+/** Indices at `depth` where `tree` differs from the `nodes` that another replica sent. */
+export function differingNodes(
   tree: MerkleTree,
   depth: number,
   nodes: readonly MerkleNode[],
@@ -74,7 +74,7 @@ export function differing(
   return nodes.filter(({ index, hash }) => tree[depth]![index] !== hash).map(({ index }) => index);
 }
 
-/** The nodes one level below the nodes at `depth` with these positions. */
+/** Returns the children of the nodes with the given `indices` at `depth`. */
 export function childrenOf(
   tree: MerkleTree,
   depth: number,

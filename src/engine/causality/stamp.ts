@@ -1,13 +1,13 @@
 /**
- * Last-writer-wins stamps: (clock reading, replica). The greater stamp supersedes. The replica
- * breaks ties so that all copies choose alike, whichever they hear of first.
+ * Last-writer-wins timestamps: (clock reading, replica); the greater one wins. The replica id breaks ties, so all
+ * replicas choose the same winner in any delivery order.
  */
 import type { HeldVersion, Key } from '../model.ts';
 
-/** [micros of the stamping clock, stamping replica]. */
+/** [clock reading in microseconds, id of the replica that made the stamp]. */
 export type Stamp = readonly [time: number, replica: number];
 
-/** Below every stamp that a clock makes: what was there before any write. */
+/** The stamp of initial values, lower than any stamp that a clock produces. */
 export const FIRST_STAMP: Stamp = [0, -1];
 
 /** Negative when `a` loses to `b`, 0 when equal, positive when `a` wins. A total order. */
@@ -20,7 +20,7 @@ interface Stamped {
   readonly value: { readonly id: number };
 }
 
-/** The same of versions: ids settle what equal stamps cannot. */
+/** Compares versions by stamp, breaking ties by version id. */
 export function compareVersions(a: Stamped, b: Stamped): number {
   return compareStamps(a.stamp, b.stamp) || a.value.id - b.value.id;
 }

@@ -1,23 +1,23 @@
 /**
- * The clusters of a register by version. Each updates its predecessor, so that they form chains; walked
- * along, a chain gives the edges of a proof.
+ * A register's clusters by version. Updates link versions into chains, and walking a chain yields the edges of a
+ * proof.
  */
 import type { VersionId } from '../model.ts';
-import type { Edge } from './evidence.ts';
-import type { Graveyard } from './graveyard.ts';
+import type { EvidenceEdge } from './evidence.ts';
+import type { RetiredVersions } from './retired-versions.ts';
 import { BEFORE } from './zones.ts';
 import type { Block, Cluster } from './zones.ts';
 
-export class Chains extends Map<VersionId, Cluster> {
+export class VersionChains extends Map<VersionId, Cluster> {
   /**
-   * Who showed that a version took effect: its first observer, or the update that followed it. The
-   * beginning of a chain may be buried already.
+   * Edges proving that `version` took effect: the chain of updates up to the first observed version. The start of
+   * the chain may already be retired.
    */
-  shown(version: VersionId | null, graves: Graveyard): Edge[] {
-    const edges: Edge[] = [];
+  shown(version: VersionId | null, retired: RetiredVersions): EvidenceEdge[] {
+    const edges: EvidenceEdge[] = [];
     let at = version;
     while (at !== null) {
-      const known = this.get(at) ?? graves.find(at);
+      const known = this.get(at) ?? retired.find(at);
       if (!known) break;
       if (known.fOp !== 0) return [...edges, [at, known.fOp, 'reads-from']];
       if (known.next !== null) edges.push([at, known.next, 'update']);
@@ -26,10 +26,10 @@ export class Chains extends Map<VersionId, Cluster> {
     return edges;
   }
 
-  /** The updates, as far as they are kept, between `version` and the block's two ends in time. */
-  links(block: Block, version: VersionId): Edge[] {
+  /** The update edges still in memory between `version` and the block's `fVersion` and `sVersion`. */
+  links(block: Block, version: VersionId): EvidenceEdge[] {
     const wanted = new Set([version, block.fVersion, block.sVersion]);
-    const edges: Edge[] = [];
+    const edges: EvidenceEdge[] = [];
     let inside = false;
     for (let c = this.get(block.tail); c; c = this.before(c)) {
       inside = wanted.delete(c.version) || inside;
@@ -39,7 +39,7 @@ export class Chains extends Map<VersionId, Cluster> {
     return edges;
   }
 
-  /** Of what was made since the last forgetting, from event `since` on, and shown before an event, the newest. */
+  /** The newest cluster written at or after event `since` and known to have taken effect before event `call`. */
   newestBefore(call: number, since: number): Cluster | null {
     let newest: Cluster | null = null;
     for (const cluster of this.values()) {
@@ -57,8 +57,8 @@ export class Chains extends Map<VersionId, Cluster> {
     return cluster.next === null ? undefined : this.get(cluster.next);
   }
 
-  clone(): Chains {
-    const copy = new Chains();
+  clone(): VersionChains {
+    const copy = new VersionChains();
     for (const [version, cluster] of this) copy.set(version, { ...cluster });
     return copy;
   }

@@ -1,32 +1,32 @@
 /**
- * From the few operations that prove a violation to what can be told of it: one of them must come after
- * another, and yet before it (the form of Elle's explanations, VLDB 2020).
+ * Explains a violation as a cycle: one operation must come both after and before another (the form of Elle's
+ * explanations, VLDB 2020).
  */
 import type { OperationRecord } from '../history/history.ts';
 import type { RecordedOperation } from '../history/recorded.ts';
 import { INITIAL } from '../model.ts';
 import type { OperationId } from '../model.ts';
 import type { JudgedEdge as Because } from './judgement.ts';
-import { circleOf } from './search/circle.ts';
+import { orderingCycleOf } from './search/cycle.ts';
 import type { Violation } from './verdict.ts';
 
-/** Why one operation must come after another, and why it must come before it. */
-export interface Contradiction {
-  /** One step, from the other to the one. */
+/** An ordering cycle: why operation A must come after operation B, and also before B. */
+export interface OrderCycle {
+  /** The single edge from B to A. */
   readonly after: readonly Because[];
-  /** From the one back to the other. */
+  /** The path from A back to B. */
   readonly before: readonly Because[];
 }
 
-/** The few operations that prove a violation, and the two orders that they force upon each other. */
+/** The operations that prove a violation, and the ordering cycle among them. */
 export interface Explained {
-  /** Where there is a contradiction, the first must come after the second and yet before it. */
+  /** If `contradiction` is set, the first operation must come both after and before the second. */
   readonly operations: readonly OperationId[];
-  /** Places among `operations`. Null: a value nobody wrote, or more than can be told. */
-  readonly contradiction: Contradiction | null;
+  /** Uses indices into `operations`. Null for a read of an unwritten value, or if no short cycle was found. */
+  readonly contradiction: OrderCycle | null;
 }
 
-/** So many operations are looked at where a proof names only the ends of a chain of updates. */
+/** Maximum number of operations examined when a proof names only the ends of an update chain. */
 const MOST_MEMBERS = 64;
 
 export function explainViolation(
@@ -36,7 +36,7 @@ export function explainViolation(
   let members = operations.flatMap((id) => operationOf(id) ?? []);
   let found = kind === 'thin-air' ? null : explainAmong(members, blame);
   while (!found) {
-    // Who wrote what they saw tells which of two versions is the older one.
+    // Add the writers of the observed versions, which establish the version order.
     const writers = members.flatMap(({ seen }) => (seen ? (operationOf(seen.id) ?? []) : []));
     const more = [...new Set([...members, ...writers])];
     const isAll = more.length === members.length || more.length > MOST_MEMBERS;
@@ -47,15 +47,18 @@ export function explainViolation(
   return found;
 }
 
-/** Whether these alone contradict each other; if they do, only those are named that are needed to say so. */
+/** Finds a cycle among `members` and returns it with only the operations it needs; null if none. */
 export function explainAmong(
   members: readonly OperationRecord[],
   blame: OperationId,
-): (Explained & { readonly contradiction: Contradiction }) | null {
+): (Explained & { readonly contradiction: OrderCycle }) | null {
   const ids = new Set([INITIAL, ...members.map(({ id }) => id)]);
   const blamed = members.findIndex(({ id }) => id === blame);
   const recorded = members.map((one, index) => asRecorded(one, index, ids));
-  const found = contradictionOf(circleOf('update-register', INITIAL, recorded, blamed), blamed);
+  const found = contradictionOf(
+    orderingCycleOf('update-register', INITIAL, recorded, blamed),
+    blamed,
+  );
   if (!found) return null;
   const { after, before } = found;
   const named = [...after, ...before].flatMap((step) => [
@@ -67,15 +70,12 @@ export function explainAmong(
   const order = [...new Set([after[0]!.to, after[0]!.from, ...named])];
   return {
     operations: order.map((place) => members[place]!.id),
-    contradiction: placedIn(order, found),
+    contradiction: reindexCycle(order, found),
   };
 }
 
-/** The same contradiction among operations in another order, some of them left out. */
-export function placedIn(
-  order: readonly number[],
-  { after, before }: Contradiction,
-): Contradiction {
+/** Reindexes a cycle for a reordered subset of its operations. `order` lists the old indices. */
+export function reindexCycle(order: readonly number[], { after, before }: OrderCycle): OrderCycle {
   const placed = ({ from, to, why, reader, replaced }: Because): Because => ({
     from: order.indexOf(from),
     to: order.indexOf(to),
@@ -86,7 +86,7 @@ export function placedIn(
   return { after: after.map(placed), before: before.map(placed) };
 }
 
-/** As a file would carry it; what is said of versions that nobody here wrote is left out. */
+/** Converts to the imported-history format, dropping observed versions whose writer is not in `ids`. */
 function asRecorded(
   { id, process, op, outcome, seen, invokedIndex, finishedIndex }: OperationRecord,
   index: number,
@@ -111,10 +111,10 @@ function asRecorded(
 }
 
 /**
- * Two orders that contradict each other: of `wanted` if there are such, else of somebody who saw what
- * another, whom he had to know of, had replaced.
+ * Finds a cycle, preferably through `wanted`. Otherwise prefers to start at an operation that saw an overwritten
+ * value. Returns null if there is no cycle.
  */
-export function contradictionOf(edges: readonly Because[], wanted: number): Contradiction | null {
+export function contradictionOf(edges: readonly Because[], wanted: number): OrderCycle | null {
   const own = cycleFrom(edges, wanted);
   if (own) return own;
   const found = firstOf(new Set(edges.map(({ from }) => from)), (start) => cycleFrom(edges, start));
@@ -122,9 +122,9 @@ export function contradictionOf(edges: readonly Because[], wanted: number): Cont
   const cycle = [...found.before, ...found.after];
   const sawOld = ({ why, reader }: Because): boolean => why === 'overwrite' && reader === undefined;
   const turned = cycle.map((_, at) => [...cycle.slice(at), ...cycle.slice(0, at)]);
-  const misled = turned.filter((way) => sawOld(way[0]!));
-  const way = misled.find((one) => !sawOld(one.at(-1)!)) ?? misled[0] ?? cycle;
-  return { after: way.slice(-1), before: way.slice(0, -1) };
+  const fromStaleRead = turned.filter((path) => sawOld(path[0]!));
+  const path = fromStaleRead.find((one) => !sawOld(one.at(-1)!)) ?? fromStaleRead[0] ?? cycle;
+  return { after: path.slice(-1), before: path.slice(0, -1) };
 }
 
 function firstOf<T, Found>(items: Iterable<T>, look: (item: T) => Found | null): Found | null {
@@ -135,19 +135,19 @@ function firstOf<T, Found>(items: Iterable<T>, look: (item: T) => Found | null):
   return null;
 }
 
-/** The shortest way from an operation back to itself, as the two orders it forces. */
-function cycleFrom(edges: readonly Because[], start: number): Contradiction | null {
-  let ways: readonly (readonly Because[])[] = [[]];
+/** The shortest cycle through `start` (breadth-first), or null. */
+function cycleFrom(edges: readonly Because[], start: number): OrderCycle | null {
+  let paths: readonly (readonly Because[])[] = [[]];
   const seen = new Set<number>();
-  while (ways.length > 0) {
-    const longer = ways.flatMap((way) => {
-      const end = way.at(-1)?.to ?? start;
-      return edges.filter(({ from }) => from === end).map((edge) => [...way, edge]);
+  while (paths.length > 0) {
+    const longer = paths.flatMap((path) => {
+      const end = path.at(-1)?.to ?? start;
+      return edges.filter(({ from }) => from === end).map((edge) => [...path, edge]);
     });
-    const found = longer.find((way) => way.at(-1)!.to === start);
+    const found = longer.find((path) => path.at(-1)!.to === start);
     if (found) return { after: found.slice(-1), before: found.slice(0, -1) };
-    ways = longer.filter((way) => {
-      const { to } = way.at(-1)!;
+    paths = longer.filter((path) => {
+      const { to } = path.at(-1)!;
       return !seen.has(to) && seen.add(to);
     });
   }

@@ -1,24 +1,24 @@
 /**
- * From a contradiction to its proof: the few operations, and the edges among them, that no order can
- * satisfy. Kind and parameters only; sentences live in words/.
+ * Builds a violation's proof: a few operations with ordering edges that no total order satisfies. Holds kinds and
+ * parameters only; the text is in i18n/.
  */
 import type { HistoryEvent } from '../history/history.ts';
 import { INITIAL } from '../model.ts';
 import type { OperationId, VersionId } from '../model.ts';
-import type { Dead } from './graveyard.ts';
+import type { RetiredVersion } from './retired-versions.ts';
 import type { EdgeWhy, Violation } from './verdict.ts';
 import type { Block, Cluster } from './zones.ts';
 
 /** One step of a proof: `from` must come before `to`. */
-export type Edge = readonly [from: OperationId, to: OperationId, why: EdgeWhy];
+export type EvidenceEdge = readonly [from: OperationId, to: OperationId, why: EdgeWhy];
 
 function violation(
   event: HistoryEvent,
   kind: Violation['kind'],
   versions: readonly VersionId[],
-  edges: readonly Edge[],
+  edges: readonly EvidenceEdge[],
 ): Violation {
-  // The initial value and what was forgotten have no operation (id 0).
+  // Id 0 is no operation: it stands for the initial value or a forgotten version.
   const real = edges.filter(([from, to]) => from !== to && to !== 0);
   const operations = new Set([...real.flatMap(([from, to]) => [from, to]), event.operation]);
   operations.delete(INITIAL);
@@ -36,22 +36,25 @@ function violation(
   };
 }
 
-/** A value nobody wrote yet, or a write that failed; `shown` tells who saw it. */
+/**
+ * Violation: a read returned a value that was not yet written or whose write failed. `shown` identifies the
+ * observers.
+ */
 export function thinAir(
   event: HistoryEvent,
   version: VersionId,
-  shown: readonly Edge[] = [],
+  shown: readonly EvidenceEdge[] = [],
 ): Violation {
   return violation(event, 'thin-air', [version], shown);
 }
 
-/** Two successful updates of one version; `shown` proves that both took effect. */
+/** Violation: two successful updates of the same version. `shown` proves that both took effect. */
 export function fork(
   event: HistoryEvent,
   from: VersionId,
   first: VersionId,
   second: VersionId,
-  shown: readonly Edge[] = [],
+  shown: readonly EvidenceEdge[] = [],
 ): Violation {
   return violation(
     event,
@@ -66,7 +69,7 @@ export function fork(
   );
 }
 
-/** `version` was returned after a later member of its own chain had finished. */
+/** Violation: `version` was returned after a later update in its own chain had completed. */
 export function staleInChain(
   event: HistoryEvent,
   version: VersionId,
@@ -80,7 +83,7 @@ export function staleInChain(
     [version, newer.version],
     [
       [version, event.operation, 'reads-from'],
-      ...links.slice(1).map((to, i): Edge => [links[i]!, to, 'update']),
+      ...links.slice(1).map((to, i): EvidenceEdge => [links[i]!, to, 'update']),
       [newer.version, newer.fOp, 'reads-from'],
       [newer.fOp, event.operation, 'real-time'],
     ],
@@ -88,15 +91,15 @@ export function staleInChain(
 }
 
 /**
- * `version`, in block `u`, was returned by an operation begun at `call`; block `v` contradicts `u`.
- * `links` are the updates that make the two blocks of one piece each.
+ * Violation: an operation invoked at `call` returned `version` from block `u`, which conflicts with block `v`.
+ * `links` are the update edges within the two blocks.
  */
-export function contradiction(
+export function blockConflict(
   event: HistoryEvent,
   version: VersionId,
   call: number,
   [u, v]: readonly [Block, Block],
-  links: readonly Edge[],
+  links: readonly EvidenceEdge[],
 ): Violation {
   const kind = v.f < call ? (v.fByRead ? 'backwards' : 'stale') : 'order';
   return violation(
@@ -114,20 +117,20 @@ export function contradiction(
   );
 }
 
-/** The block's witnesses: who showed it was there (f), and who still saw it (s). */
-function endsOf(block: Block): Edge[] {
+/** Edges to a block's witnesses: the first operation to confirm it (f) and the last to observe it (s). */
+function endsOf(block: Block): EvidenceEdge[] {
   return [
     [block.fVersion, block.fOp, 'reads-from'],
     [block.sVersion, block.sOp, 'reads-from'],
   ];
 }
 
-/** A version that an earlier proof says can never be seen again; `shown` tells who saw its successor. */
-export function afterDeath(
+/** Violation: a version was returned after it was proven overwritten. `shown` identifies its successor's observers. */
+export function readOfRetired(
   event: HistoryEvent,
   version: VersionId,
-  dead: Dead,
-  shown: readonly Edge[] = [],
+  dead: RetiredVersion,
+  shown: readonly EvidenceEdge[] = [],
 ): Violation {
   if (event.f === 'update' && dead.next !== null) {
     return fork(event, version, dead.next, event.version ?? event.operation, shown);
@@ -147,12 +150,12 @@ export function afterDeath(
   );
 }
 
-/** Any other contradiction between two versions; `shown` tells who saw the other one. */
+/** Violation: any other ordering conflict between two versions. `shown` identifies the observers of `other`. */
 export function disorder(
   event: HistoryEvent,
   version: VersionId,
   other: VersionId,
-  shown: readonly Edge[] = [],
+  shown: readonly EvidenceEdge[] = [],
 ): Violation {
   return violation(
     event,

@@ -1,19 +1,19 @@
 /**
- * A recorded history of registers in the form of a run's own, so that whatever judges runs judges it:
- * a process is a client, an event's position its time, and a value the operation that wrote it. Where
- * a value was written twice, an answer tells whose it saw only if one of the writes had begun by then.
+ * Converts an imported register history to operation records, so that the checkers for runs apply. Processes
+ * become clients, event indices become times, and values become their writers' ids. A read of a value written
+ * twice is attributed only if just one of the writes had begun.
  */
 import type { OperationRecord } from '../history/history.ts';
 import { operationsOf, firstUnder } from '../history/recorded.ts';
 import type { RecordedHistory, RecordedModel, RecordedOperation } from '../history/recorded.ts';
 import { INITIAL, operationId } from '../model.ts';
 import type { Operation, OperationId, VersionId } from '../model.ts';
-import { saysOf } from './search/registers.ts';
+import { registerEffectOf } from './search/registers.ts';
 
-export interface Imported {
-  /** In the places of the recorded operations. */
+export interface ImportedRecords {
+  /** One record per recorded operation, in the same order. */
   readonly records: readonly OperationRecord[];
-  /** Answers that say something which the records do not. */
+  /** Number of results that the records cannot express, such as reads with an ambiguous writer. */
   readonly undecided: number;
 }
 
@@ -27,8 +27,8 @@ const REGISTERS: ReadonlySet<RecordedModel> = new Set([
 
 export const isOfRegisters = (model: RecordedModel): boolean => REGISTERS.has(model);
 
-/** Null: the history is of something else. */
-export function imported({ model, init, events }: RecordedHistory): Imported | null {
+/** Converts `history` to operation records. Returns null if it is not a register history. */
+export function imported({ model, init, events }: RecordedHistory): ImportedRecords | null {
   if (!isOfRegisters(model)) return null;
   const operations = operationsOf(events);
   const sessions = new Map<number | string, number>();
@@ -39,16 +39,16 @@ export function imported({ model, init, events }: RecordedHistory): Imported | n
     ordinals[client] = (ordinals[client] ?? -1) + 1;
     return operationId(client, ordinals[client]);
   });
-  const said = operations.map((operation) => saysOf(model, operation));
+  const effects = operations.map((operation) => registerEffectOf(model, operation));
   const versions = new Versions(init, operationId(sessions.size, 0));
   operations.forEach(({ key, call }, at) => {
-    if ('made' in (said[at] ?? {})) versions.wrote(key, said[at]!.made, ids[at]!, call);
+    if ('made' in (effects[at] ?? {})) versions.wrote(key, effects[at]!.made, ids[at]!, call);
   });
   let undecided = 0;
   const records = operations.map((operation, at): OperationRecord => {
-    const says = said[at] ?? {};
-    const saw = 'saw' in says ? versions.seen(operation, says.saw, ids[at]!) : undefined;
-    if (('saw' in says && saw === undefined) || 'missed' in says) undecided++;
+    const effect = effects[at] ?? {};
+    const saw = 'saw' in effect ? versions.seen(operation, effect.saw, ids[at]!) : undefined;
+    if (('saw' in effect && saw === undefined) || 'missed' in effect) undecided++;
     const { type, call, end } = operation;
     return {
       id: ids[at]!,
@@ -75,35 +75,35 @@ function operationOf({ f, key: name }: RecordedOperation, saw: VersionId | undef
   const key = name ?? '';
   if (f === 'read') return { f, key };
   if (f === 'update') return { f, key, change: { kind: 'add', amount: 0 } };
-  // One that does not tell whose value it replaced is a write like any other.
+  // A CAS whose replaced version is unknown is treated as a plain write.
   return saw === undefined
     ? { f: 'write', key, data: 0 }
     : { f: 'cas', key, expected: saw, data: 0 };
 }
 
-/** Who wrote which value of which key, and when the write began. */
+/** Index of writes by key and value, with each write's invocation time. */
 class Versions {
   private readonly init: unknown;
-  private readonly nobody: OperationId;
+  private readonly unwritten: OperationId;
   private readonly writers = new Map<string, { readonly id: VersionId; readonly call: number }[]>();
 
-  /** `nobody`: the id for what was never written. */
-  constructor(init: unknown, nobody: OperationId) {
+  /** `unwritten` is the id returned for values that were never written. */
+  constructor(init: unknown, unwritten: OperationId) {
     this.init = init;
-    this.nobody = nobody;
+    this.unwritten = unwritten;
   }
 
   wrote(key: string | null, value: unknown, id: VersionId, call: number): void {
     this.of(key, value).push({ id, call });
   }
 
-  /** Undefined: it cannot be told. `own`: who asks; nobody sees what he is about to make. */
+  /** The version that an operation saw, or undefined if ambiguous. Its own write (`own`) is excluded. */
   seen({ key, end }: RecordedOperation, value: unknown, own: OperationId): VersionId | undefined {
     const writers = this.of(key, value).filter(({ id }) => id !== own);
     const begun = writers.filter(({ call }) => call < end);
     const possible = begun.length > 0 ? begun : writers;
     if (possible.length > 1) return undefined;
-    return possible[0]?.id ?? this.nobody;
+    return possible[0]?.id ?? this.unwritten;
   }
 
   private of(

@@ -1,44 +1,44 @@
-/** What an offline check says of a recorded history: kind and parameters, never a sentence. */
+/** Result types of the offline check of a recorded history. They hold kinds and parameters, not text. */
 import type { RecordedModel } from '../history/recorded.ts';
 import type { EdgeWhy, Verdict } from './verdict.ts';
 
-/** `from` must come before `to`; both are positions among the history's operations. */
+/** `from` must precede `to`. Both are indices into the history's operations. */
 export interface JudgedEdge {
   readonly from: number;
   readonly to: number;
   readonly why: EdgeWhy;
-  /** `overwrite`, either: who had to see `from` and still read what `to` had written, */
+  /** For an `overwrite` edge: an operation that came after `from` but read the value written by `to`. */
   readonly reader?: number;
-  /** or: who had written what `from` still saw and `to` replaced. */
+  /** For an `overwrite` edge: the writer of the value that `from` read and `to` replaced. */
   readonly replaced?: number;
 }
 
 /**
- * A smallest set of operations that no order explains: take one away, with whoever could have seen only
- * it, and some order does.
+ * A minimal non-linearizable set of operations: removing any one, along with the reads that depend on it, makes
+ * the rest linearizable.
  */
 export interface Witness {
   readonly operations: readonly number[];
-  /** The order they force upon each other, where it can be said in edges; a cycle. */
+  /** The ordering cycle among the operations; empty if the conflict cannot be expressed as edges. */
   readonly edges: readonly JudgedEdge[];
-  /** The operation that is at odds with the rest, and what it might have returned instead. */
+  /** The operation that conflicts with the rest, and the results that would have been valid for it. */
   readonly blame: number;
   readonly fine: readonly unknown[];
 }
 
 export interface Judgement {
   readonly model: RecordedModel;
-  /** Unknown: the budget ended first. It is never a yes. */
+  /** `unknown` means that the step budget ran out; it must not be treated as `ok`. */
   readonly verdict: Verdict;
-  /** Operations of the history. */
+  /** Number of operations in the history. */
   readonly operations: number;
   /**
-   * Position of the completion that made the history inexplicable. Null where
-   * nothing is violated, or the budget ended before it was found.
+   * Index of the first event that makes the history non-linearizable. Null if there is no violation or the budget
+   * ran out before the event was found.
    */
   readonly firstBad: number | null;
-  /** Null also where the smallest proof is of hundreds of operations, or was not asked for. */
+  /** Null if there is no violation, no witness was requested, or it would take hundreds of operations. */
   readonly witness: Witness | null;
-  /** Work done, in steps of the search; what the budget is counted in. */
+  /** Search steps used, the unit of the budget. */
   readonly steps: number;
 }

@@ -1,10 +1,10 @@
 /**
- * The consistency models as a lattice: which asks for all that which other does, and whether any
- * system can keep it while the network is cut (Bailis et al., HAT, VLDB 2014).
+ * The lattice of consistency models: which model implies which, and which stay available under a partition (Bailis
+ * et al., HAT, VLDB 2014).
  */
 import type { Guarantee, Verdict } from './verdict.ts';
 
-/** Strongest first: nothing weaker ever stands above what is stronger. */
+/** Topologically sorted, strongest first. */
 export const CONSISTENCY_MODELS = [
   'linearizable',
   'sequential',
@@ -31,9 +31,8 @@ const SESSIONS = [
 ] as const satisfies readonly Guarantee[];
 
 /**
- * By model, the next weaker ones: whatever keeps the first keeps these. Eventual and strong eventual
- * are about what copies hold, not about what anybody was told, so nothing above leads to them: reads
- * of a majority can be linearizable over copies that never agree.
+ * The models that each model directly implies. The eventual models concern replica state, not client results, so
+ * no other model implies them: majority reads can be linearizable over replicas that never converge.
  */
 export const WEAKER: Readonly<Record<ConsistencyModel, readonly ConsistencyModel[]>> = {
   linearizable: ['sequential', 'bounded-staleness'],
@@ -42,7 +41,7 @@ export const WEAKER: Readonly<Record<ConsistencyModel, readonly ConsistencyModel
   'causal-convergence': ['weak-causal', 'read-atomic'],
   pram: SESSIONS,
   'weak-causal': [...SESSIONS, 'writes-follow-reads'],
-  // With the session order in it, as Biswas & Enea have it.
+  // Includes session order, as defined by Biswas & Enea.
   'read-atomic': ['read-committed', 'read-your-writes'],
   'read-committed': [],
   'read-your-writes': [],
@@ -55,8 +54,8 @@ export const WEAKER: Readonly<Record<ConsistencyModel, readonly ConsistencyModel
 };
 
 /**
- * What can be kept while the network is cut. total: by whoever answers every request of every live
- * replica. sticky: only for clients who keep to their replica. unavailable: some must be refused.
+ * Availability of each model under a partition. `total`: every live replica can answer every request. `sticky`:
+ * only if clients stay with one replica. `unavailable`: some requests must be refused.
  */
 export const UNDER_CUT: Readonly<Record<ConsistencyModel, 'total' | 'sticky' | 'unavailable'>> = {
   linearizable: 'unavailable',
@@ -66,8 +65,8 @@ export const UNDER_CUT: Readonly<Record<ConsistencyModel, 'total' | 'sticky' | '
   'causal-convergence': 'sticky',
   'weak-causal': 'sticky',
   pram: 'sticky',
-  // Monotonic atomic view by itself is totally available. What is judged here has session order in it,
-  // too: whoever reads sees his own last transaction, and that takes a replica that has it.
+  // Monotonic atomic view alone is totally available. This model adds session order: a client must see its own
+  // last transaction, which requires a replica that has it.
   'read-atomic': 'sticky',
   'read-your-writes': 'sticky',
   'read-committed': 'total',
@@ -78,14 +77,14 @@ export const UNDER_CUT: Readonly<Record<ConsistencyModel, 'total' | 'sticky' | '
   eventual: 'total',
 };
 
-/** All that a model asks for, itself first. */
+/** `model` followed by all the models it implies. */
 export function impliedBy(model: ConsistencyModel): readonly ConsistencyModel[] {
   const all = new Set([model]);
   for (const each of all) for (const weaker of WEAKER[each]) all.add(weaker);
   return [...all];
 }
 
-/** Whether no verdict contradicts another: what holds brings all weaker ones along. */
+/** True if every model that holds also has an `ok` verdict for all weaker models. */
 export function isConsistent(verdicts: Readonly<Record<ConsistencyModel, Verdict>>): boolean {
   return CONSISTENCY_MODELS.every(
     (model) =>

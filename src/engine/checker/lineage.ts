@@ -1,29 +1,27 @@
 /**
- * Which version was made from which, as far as answers tell: an acknowledged update or cas names the
- * version it saw. Ancestry in logarithmic time by jump pointers (Myers 1983, "An applicative random-
- * access stack"). A version may be read before its own writer is answered: it starts a tree of its
- * own, which is moved under its parent when that becomes known. That is nearly always a moment later;
- * the tree of a writer who is never answered stays by itself.
+ * Version ancestry, built from acknowledged updates and CAS operations, which name the version they saw. Queries
+ * take logarithmic time using jump pointers (Myers 1983, "An applicative random-access stack"). A version read
+ * before its write is acknowledged starts its own tree, which is attached once the parent is known, or never if
+ * the write gets no reply.
  */
 import { ByOperation } from '../history/by-operation.ts';
 import { INITIAL } from '../model.ts';
 import type { VersionId } from '../model.ts';
 
-/** What one version is to another. */
+/** The ancestry relation of one version to another. */
 export type Kinship = 'same' | 'ancestor' | 'descendant' | 'none';
 
-/** Replaced when a tree moves: clones share them. Points to itself where a tree starts. */
+/** Shared between clones, so nodes are replaced when a tree moves. A root's pointers refer to itself. */
 class Node {
   readonly version: VersionId;
   readonly depth: number;
   readonly parent: Node;
   readonly jump: Node;
-  /** Where its tree starts. */
   readonly root: Node;
   /**
-   * Where its line starts: the first child of a version carries the line on, so of two in one line the deeper
-   * descends from the other. Without forks all are in one. `isCarriedOn` is all that ever changes; set by
-   * another clone, it only makes a line end early.
+   * First node of this node's unbranched path. A first child continues its parent's path, so within a path the
+   * deeper node descends from the other. `isCarriedOn` is the only mutable field; if another clone sets it, a path
+   * merely ends early.
    */
   readonly line: Node;
   private isCarriedOn = false;
@@ -38,8 +36,8 @@ class Node {
     if (parent) parent.isCarriedOn = true;
   }
 
-  /** Whether a node that is no less deep in the same tree descends from this one. */
-  begot(later: Node): boolean {
+  /** True if `later`, a node of the same tree that is at least as deep, descends from this node. */
+  isAncestorOf(later: Node): boolean {
     let node = later;
     while (node.line !== this.line) {
       if (node.line.depth <= this.depth) return false;
@@ -50,7 +48,7 @@ class Node {
   }
 }
 
-/** Jumps double as long as two of equal length lie behind. */
+/** The jump pointer for a child of `parent`: two consecutive jumps of equal length merge into one. */
 function jumpFrom(parent: Node): Node {
   const { jump, depth } = parent;
   return depth - jump.depth === jump.depth - jump.jump.depth ? jump.jump : parent;
@@ -58,29 +56,29 @@ function jumpFrom(parent: Node): Node {
 
 export class Lineage {
   private nodes = new ByOperation<Node>();
-  /** By the first version of a tree whose parent is not known yet: the others, parents first. */
-  private loose = new Map<VersionId, VersionId[]>();
+  /** Trees whose root's parent is not yet known: root version to its descendants, parents first. */
+  private detached = new Map<VersionId, VersionId[]>();
 
-  /** An answer says that `version` was made from `parent`. The first word counts. */
+  /** Records that `version` was derived from `parent`. Later claims about the same version are ignored. */
   link(version: VersionId, parent: VersionId): void {
-    const waiting = this.loose.get(version);
+    const waiting = this.detached.get(version);
     if (!waiting) {
       if (this.nodes.get(version)) return;
-      if (parent === INITIAL) this.plant(version);
-      else this.grow(version, parent);
+      if (parent === INITIAL) this.addRoot(version);
+      else this.addChild(version, parent);
       return;
     }
-    // A history may claim a circle; a register never makes one.
+    // Ignore cycles, which only a faulty history can contain.
     const kinship = this.kinship(version, parent);
     if (kinship === 'ancestor' || kinship === 'same') return;
-    this.loose.delete(version);
+    this.detached.delete(version);
     if (parent === INITIAL) return;
     const parents = waiting.map((each) => this.nodes.get(each)!.parent.version);
-    this.grow(version, parent);
-    waiting.forEach((each, i) => this.grow(each, parents[i]!));
+    this.addChild(version, parent);
+    waiting.forEach((each, i) => this.addChild(each, parents[i]!));
   }
 
-  /** What `a` is to `b`, as far as is known. The initial version is everybody's ancestor. */
+  /** The known relation of `a` to `b`. The initial version is an ancestor of every version. */
   kinship(a: VersionId, b: VersionId): Kinship {
     if (a === b) return 'same';
     if (a === INITIAL) return 'ancestor';
@@ -88,32 +86,32 @@ export class Lineage {
     const one = this.nodes.get(a);
     const other = this.nodes.get(b);
     if (!one || !other || one.root !== other.root) return 'none';
-    if (one.depth < other.depth) return one.begot(other) ? 'ancestor' : 'none';
-    return other.begot(one) ? 'descendant' : 'none';
+    if (one.depth < other.depth) return one.isAncestorOf(other) ? 'ancestor' : 'none';
+    return other.isAncestorOf(one) ? 'descendant' : 'none';
   }
 
   clone(): Lineage {
     const copy = new Lineage();
     copy.nodes = this.nodes.clone();
-    for (const [root, others] of this.loose) copy.loose.set(root, others.slice());
+    for (const [root, others] of this.detached) copy.detached.set(root, others.slice());
     return copy;
   }
 
-  /** Starts a tree. */
-  private plant(version: VersionId): Node {
+  /** Adds `version` as the root of a new tree. */
+  private addRoot(version: VersionId): Node {
     const node = new Node(version, null);
     this.nodes.set(version, node);
     return node;
   }
 
-  /** Puts a version under its parent, which starts a loose tree if nothing is known of it. */
-  private grow(version: VersionId, parent: VersionId): void {
+  /** Adds `version` under `parent`. An unknown parent becomes the root of a detached tree. */
+  private addChild(version: VersionId, parent: VersionId): void {
     let under = this.nodes.get(parent);
     if (!under) {
-      under = this.plant(parent);
-      this.loose.set(parent, []);
+      under = this.addRoot(parent);
+      this.detached.set(parent, []);
     }
     this.nodes.set(version, new Node(version, under));
-    this.loose.get(under.root.version)?.push(version);
+    this.detached.get(under.root.version)?.push(version);
   }
 }

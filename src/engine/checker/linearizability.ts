@@ -1,10 +1,10 @@
 /**
- * The live linearizability check of a whole run: one register checker per (service, key), which is
- * enough because linearizability is local (Herlihy & Wing 1990).
+ * Online linearizability checker for a whole run. One register checker per (service, key) suffices because
+ * linearizability is local (Herlihy & Wing 1990).
  */
 import { ByKey } from '../history/by-key.ts';
 import type { HistoryEvent } from '../history/history.ts';
-import { Inheritance } from './inheritance.ts';
+import { PreSwitchVersions } from './pre-switch-versions.ts';
 import { RegisterChecker } from './register.ts';
 import type { Verdict, Violation } from './verdict.ts';
 
@@ -13,17 +13,17 @@ export class LinearizabilityChecker {
   private violated = false;
   private readonly midway: boolean;
 
-  /** `midway`: it hears only of operations that began after a switch of mode. */
+  /** `midway` means that the checker only receives operations invoked after a mode switch. */
   constructor(midway = false) {
     this.midway = midway;
   }
 
-  /** Takes the next event of the run; returns the violation it made inevitable, if any. */
+  /** Processes the next event. Returns the violation that the event makes certain, or null. */
   push(event: HistoryEvent): Violation | null {
     const { service, key } = event;
     let register = this.registers.get(service, key);
     if (!register) {
-      register = new RegisterChecker(this.midway ? new Inheritance() : null);
+      register = new RegisterChecker(this.midway ? new PreSwitchVersions() : null);
       this.registers.set(service, key, register);
     }
     const found = register.push(event);
@@ -31,7 +31,7 @@ export class LinearizabilityChecker {
     return found;
   }
 
-  /** Once violated, always violated. */
+  /** The verdict so far. `violated` is permanent. */
   verdict(): Verdict {
     return this.violated ? 'violated' : 'ok';
   }

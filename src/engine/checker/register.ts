@@ -1,46 +1,54 @@
 /**
- * Live linearizability of one register whose written values are unique, with read-modify-write (zones.ts has
- * the theory). Flags exactly the first prefix that no order explains. Memory: open operations, unobserved
- * writes, and the clusters that can still change a verdict; a dead cluster is dropped to its evidence. After
- * a violation it forgets its clusters and goes on with an unknown initial value, which the first older value
- * it sees settles.
+ * Online linearizability checker for one register with unique written values and read-modify-write (zones.ts has
+ * the theory). Flags exactly the first non-linearizable prefix. It retains open operations, unobserved writes and
+ * the clusters that can still affect the verdict; other clusters are retired. After a violation it resets and
+ * continues with an unknown initial value, taken to be the first older value observed.
  */
 import type { HistoryEvent } from '../history/history.ts';
 import { INITIAL } from '../model.ts';
 import type { OperationId, VersionId } from '../model.ts';
-import { Chains } from './chains.ts';
-import { afterDeath, contradiction, disorder, fork, staleInChain, thinAir } from './evidence.ts';
-import type { Edge } from './evidence.ts';
-import { Graveyard, LONG_AGO, NO_PROOF, shownBy } from './graveyard.ts';
-import type { ProofOfDeath } from './graveyard.ts';
-import type { Inheritance } from './inheritance.ts';
+import { VersionChains } from './chains.ts';
+import { readOfRetired, blockConflict, disorder, fork, staleInChain, thinAir } from './evidence.ts';
+import type { EvidenceEdge } from './evidence.ts';
+import { RetiredVersions, LONG_AGO, NO_PROOF, supersededBy } from './retired-versions.ts';
+import type { RetirementProof } from './retired-versions.ts';
+import type { PreSwitchVersions } from './pre-switch-versions.ts';
 import type { Violation } from './verdict.ts';
-import { BEFORE, NOT_YET, blockOf, contradict, join, present, unseen, widen } from './zones.ts';
+import {
+  BEFORE,
+  NOT_YET,
+  singletonBlock,
+  contradict,
+  joinBlocks,
+  initialCluster,
+  unseen,
+  widen,
+} from './zones.ts';
 import type { Block, Cluster } from './zones.ts';
 
 export class RegisterChecker {
-  private clusters = new Chains();
+  private clusters = new VersionChains();
   private blocks = new Map<number, Block>();
   private blockCount = 0;
-  /** Open reads, oldest first, with the index of their invocation; a write's is in its cluster. */
+  /** Invocation index of each open read, oldest first. A write's is stored in its cluster. */
   private reads = new Map<OperationId, number>();
-  private graves = new Graveyard();
+  private retired = new RetiredVersions();
   private epoch = 0;
-  /** Event index of the last forgetting. */
-  private forgotAt = -1;
-  /** The value that was there at the last forgetting, once known, and who showed it. */
+  /** Event index of the last reset. */
+  private resetAt = -1;
+  /** The register's value at the last reset (null until known), and the operation that revealed it. */
   private initial: VersionId | null = INITIAL;
   private initialShownBy: OperationId = INITIAL;
   private sweepAt = 4;
-  private readonly inheritance: Inheritance | null;
+  private readonly preSwitch: PreSwitchVersions | null;
 
-  /** `inheritance`: it begins with a switch of mode, and what was there then is not known. */
-  constructor(inheritance: Inheritance | null = null) {
-    this.inheritance = inheritance;
-    if (!inheritance) this.wasThere(INITIAL);
+  /** Pass `preSwitch` if checking starts at a mode switch, where the initial value is unknown. */
+  constructor(preSwitch: PreSwitchVersions | null = null) {
+    this.preSwitch = preSwitch;
+    if (!preSwitch) this.setInitial(INITIAL);
   }
 
-  /** Takes the next event of this key. A violation is reported once; checking then goes on. */
+  /** Processes the key's next event. Each violation is reported once, and checking then continues. */
   push(event: HistoryEvent): Violation | null {
     if (event.type === 'invoke') {
       this.onInvoke(event);
@@ -52,28 +60,28 @@ export class RegisterChecker {
     if (call === undefined) throw new Error(`event ${event.index} completes nothing`);
     if (!own) this.reads.delete(event.operation);
     const found = this.onCompletion(event, own, call);
-    if (found) this.forget(event.index);
+    if (found) this.reset(event.index);
     else if (this.clusters.size >= this.sweepAt) this.sweep(event.index);
     return found;
   }
 
   clone(): RegisterChecker {
-    const copy = new RegisterChecker(this.inheritance?.clone());
+    const copy = new RegisterChecker(this.preSwitch?.clone());
     copy.clusters = this.clusters.clone();
     copy.blocks = new Map();
     for (const [id, block] of this.blocks) copy.blocks.set(id, { ...block });
     copy.blockCount = this.blockCount;
     copy.reads = new Map(this.reads);
-    copy.graves = this.graves.clone();
+    copy.retired = this.retired.clone();
     copy.epoch = this.epoch;
-    copy.forgotAt = this.forgotAt;
+    copy.resetAt = this.resetAt;
     copy.initial = this.initial;
     copy.initialShownBy = this.initialShownBy;
     copy.sweepAt = this.sweepAt;
     return copy;
   }
 
-  /** How many clusters are kept: what bounds its memory. */
+  /** Number of retained clusters, a measure of the checker's memory use. */
   get size(): number {
     return this.clusters.size;
   }
@@ -83,7 +91,7 @@ export class RegisterChecker {
       this.reads.set(event.operation, event.index);
       return;
     }
-    this.inheritance?.made(event.version);
+    this.preSwitch?.made(event.version);
     const expects = event.f === 'cas' ? (event.seen ?? null) : null;
     this.clusters.set(event.version, unseen(event.version, event.index, 'open', expects));
   }
@@ -99,7 +107,7 @@ export class RegisterChecker {
       return null;
     }
     if (event.f === 'read') {
-      // A declined update is a read of what it saw, and its own version never comes to be.
+      // A declined update counts as a read of the version it saw; its own version is never written.
       const dismissed = own ? this.dismiss(event, own) : null;
       if (dismissed || event.version === undefined) return dismissed;
       return this.observe(event, event.version, call);
@@ -117,8 +125,8 @@ export class RegisterChecker {
   }
 
   /**
-   * What nearly every update does: it follows the newest of a chain, and nobody has been shown what it
-   * made. As it finishes now, nothing can have begun later, and `observe` and `glue` would find no fault.
+   * Fast path for most updates: the update extends the end of a chain and its version is still unobserved. It
+   * completes now, so nothing began later and `observe` and `glue` could find no violation.
    */
   private append(event: HistoryEvent, front: Cluster, own: Cluster): Violation | null {
     const block = this.blocks.get(front.block)!;
@@ -127,20 +135,20 @@ export class RegisterChecker {
     own.block = block.id;
     own.previous = front.version;
     front.next = own.version;
-    join(block, blockOf(block.id, own));
+    joinBlocks(block, singletonBlock(block.id, own));
     return this.clash(event, front.version, own.call, block);
   }
 
-  /** The write did not happen. */
+  /** Handles a write that did not take effect. It is a violation if its version was already observed. */
   private dismiss(event: HistoryEvent, own: Cluster): Violation | null {
     own.write = 'unknown';
-    if (own.block !== 0) return thinAir(event, own.version, this.shown(own.version));
+    if (own.block !== 0) return thinAir(event, own.version, this.effectEdges(own.version));
     this.clusters.delete(own.version);
-    this.bury(own, true, null, NO_PROOF);
+    this.retire(own, true, null, NO_PROOF);
     return null;
   }
 
-  /** An operation begun at `call` asserts, now, that `version` was current in between. */
+  /** Records that `version` was current at some point between event `call` and now. */
   private observe(event: HistoryEvent, version: VersionId, call: number): Violation | null {
     const cluster = this.find(event, version, call);
     if (cluster === null) return null;
@@ -171,7 +179,7 @@ export class RegisterChecker {
     return this.clash(event, version, call, block);
   }
 
-  /** The update that made `behind` saw `seen`: the two are neighbours for good. */
+  /** Records that the update which wrote `behind` saw `seen`, so the two versions must be adjacent. */
   private follow(
     event: HistoryEvent,
     seen: VersionId,
@@ -195,7 +203,7 @@ export class RegisterChecker {
     if (broken) return broken;
     if (front.next === behind.version) return null;
     if (front.next !== null) {
-      const shown = [...this.shown(front.next), ...this.shown(behind.version)];
+      const shown = [...this.effectEdges(front.next), ...this.effectEdges(behind.version)];
       return fork(event, seen, front.next, behind.version, shown);
     }
     if (behind.previous !== null || front.block === behind.block) {
@@ -204,27 +212,27 @@ export class RegisterChecker {
     const u = this.blocks.get(front.block)!;
     const x = this.blocks.get(behind.block)!;
     if (x.f < u.s) {
-      const joint: Edge = [seen, behind.version, 'update'];
+      const joint: EvidenceEdge = [seen, behind.version, 'update'];
       const links = [
         joint,
         ...this.clusters.links(u, seen),
         ...this.clusters.links(x, behind.version),
       ];
-      return contradiction(event, seen, call, [u, x], links);
+      return blockConflict(event, seen, call, [u, x], links);
     }
     front.next = behind.version;
     behind.previous = seen;
     for (let c: Cluster | undefined = behind; c; c = this.clusters.after(c)) c.block = u.id;
     this.blocks.delete(x.id);
-    join(u, x);
+    joinBlocks(u, x);
     return null;
   }
 
-  /** A version seen for the first time took effect; a cas then took effect right after its expected one. */
+  /** Gives a newly observed version a block. A CAS is also chained directly after its expected version. */
   private ensureBlock(event: HistoryEvent, cluster: Cluster, call: number): Violation | null {
     if (cluster.block !== 0) return null;
     cluster.block = ++this.blockCount;
-    this.blocks.set(cluster.block, blockOf(cluster.block, cluster));
+    this.blocks.set(cluster.block, singletonBlock(cluster.block, cluster));
     return cluster.expects === null ? null : this.glue(event, cluster.expects, cluster, call);
   }
 
@@ -240,85 +248,93 @@ export class RegisterChecker {
           ...this.clusters.links(block, version),
           ...this.clusters.links(other, other.fVersion),
         ];
-        return contradiction(event, version, call, [block, other], links);
+        return blockConflict(event, version, call, [block, other], links);
       }
     }
     return null;
   }
 
   /**
-   * The cluster of a version that an operation begun at `call` returned; a violation if it cannot
-   * have been current; null if it says nothing (an operation from before the last forgetting that
-   * returned a value from before it).
+   * Looks up the cluster of a version returned by an operation invoked at `call`. Returns a violation if the
+   * version cannot have been current, or null if both the operation and the version predate the last reset.
    */
   private find(event: HistoryEvent, version: VersionId, call: number): Cluster | Violation | null {
     const cluster = this.clusters.get(version);
     if (cluster) return cluster;
-    if (this.inheritance?.appears(version)) {
+    if (this.preSwitch?.appears(version)) {
       const newer = this.clusters.newestBefore(call, 0);
       if (newer) {
-        // Buried, or whoever sees it next would seem to have it from nobody.
-        const proof = shownBy(newer);
+        // Retire the version, or its next reader would be reported as reading an unwritten value.
+        const proof = supersededBy(newer);
         const fOp = event.operation;
-        const dead = { version, epoch: this.epoch, failed: false, next: null, fOp, proof };
-        this.graves.bury(dead, true);
-        return afterDeath(event, version, dead);
+        const retiredVersion = {
+          version,
+          epoch: this.epoch,
+          failed: false,
+          next: null,
+          fOp,
+          proof,
+        };
+        this.retired.retire(retiredVersion, true);
+        return readOfRetired(event, version, retiredVersion);
       }
       const inherited = unseen(version, BEFORE, 'unknown', null);
       this.clusters.set(version, inherited);
       return inherited;
     }
-    const dead = this.graves.find(version);
-    if (!dead || dead.failed) return thinAir(event, version);
-    if (dead.epoch === this.epoch) return afterDeath(event, version, dead, this.shown(dead.next));
-    if (call < this.forgotAt) return null;
+    const retiredVersion = this.retired.find(version);
+    if (!retiredVersion || retiredVersion.failed) return thinAir(event, version);
+    if (retiredVersion.epoch === this.epoch)
+      return readOfRetired(event, version, retiredVersion, this.effectEdges(retiredVersion.next));
+    if (call < this.resetAt) return null;
     if (this.initial === null) {
       this.initialShownBy = event.operation;
-      return this.wasThere(version);
+      return this.setInitial(version);
     }
-    const newer = dead.epoch === LONG_AGO ? this.clusters.newestBefore(call, BEFORE) : null;
+    const newer =
+      retiredVersion.epoch === LONG_AGO ? this.clusters.newestBefore(call, BEFORE) : null;
     if (!newer) {
       return disorder(event, version, this.initial, [
         [this.initial, this.initialShownBy, 'reads-from'],
       ]);
     }
-    return afterDeath(event, version, { ...dead, proof: shownBy(newer) });
+    return readOfRetired(event, version, { ...retiredVersion, proof: supersededBy(newer) });
   }
 
-  private shown(version: VersionId | null): Edge[] {
-    return this.clusters.shown(version, this.graves);
+  private effectEdges(version: VersionId | null): EvidenceEdge[] {
+    return this.clusters.shown(version, this.retired);
   }
 
-  /** `version` was current before anything this epoch knows of. */
-  private wasThere(version: VersionId): Cluster {
-    const cluster = present(version, ++this.blockCount);
+  /** Makes `version` the initial value of the current epoch. */
+  private setInitial(version: VersionId): Cluster {
+    const cluster = initialCluster(version, ++this.blockCount);
     this.initial = version;
     this.clusters.set(version, cluster);
-    this.blocks.set(cluster.block, blockOf(cluster.block, cluster));
+    this.blocks.set(cluster.block, singletonBlock(cluster.block, cluster));
     return cluster;
   }
 
-  /** After a violation only writes that may still take effect are remembered. */
-  private forget(index: number): void {
-    const kept = new Chains();
+  /** Resets after a violation, keeping only the writes that may still take effect. */
+  private reset(index: number): void {
+    const pendingWrites = new VersionChains();
     for (const cluster of this.clusters.values()) {
       if (cluster.write === 'ok') {
-        this.bury(cluster, false, null, NO_PROOF);
+        this.retire(cluster, false, null, NO_PROOF);
       } else {
         const { version, call, write, expects } = cluster;
-        kept.set(version, unseen(version, call, write, expects));
+        pendingWrites.set(version, unseen(version, call, write, expects));
       }
     }
-    this.clusters = kept;
+    this.clusters = pendingWrites;
     this.blocks.clear();
     this.initial = null;
-    this.forgotAt = index;
+    this.resetAt = index;
     this.epoch++;
   }
 
-  /** Drops what can never be returned again without a violation. */
+  /** Retires the versions that can no longer be returned without a violation. */
   private sweep(index: number): void {
-    // Whatever completes from now on began at or after this.
+    // Every operation that completes from now on was invoked at or after `horizon`.
     let horizon = index + 1;
     for (const call of this.reads.values()) {
       horizon = call;
@@ -339,26 +355,26 @@ export class RegisterChecker {
       } else if (!second || block.s > second.s) second = block;
     }
     for (const block of this.blocks.values()) {
-      const killer = block === first ? second : first;
-      if (killer && block.f < killer.s) this.dropBlock(block, killer);
+      const newerBlock = block === first ? second : first;
+      if (newerBlock && block.f < newerBlock.s) this.dropBlock(block, newerBlock);
       else this.dropFront(block, horizon);
     }
     this.sweepAt = 2 * this.clusters.size + 4;
   }
 
-  private dropBlock(block: Block, killer: Block): void {
+  private dropBlock(block: Block, newerBlock: Block): void {
     const proof = {
-      newer: killer.fVersion,
-      newerOp: killer.fOp,
-      newerByRead: killer.fByRead,
-      newerStart: killer.sOp,
+      newer: newerBlock.fVersion,
+      newerOp: newerBlock.fOp,
+      newerByRead: newerBlock.fByRead,
+      newerStart: newerBlock.sOp,
       olderOp: block.fOp,
     };
     for (let c = this.clusters.get(block.tail); c; c = this.clusters.before(c)) this.drop(c, proof);
     this.blocks.delete(block.id);
   }
 
-  /** Members of a chain behind which something finished before the horizon. */
+  /** Retires the members of a chain that have a successor which completed before `horizon`. */
   private dropFront(block: Block, horizon: number): void {
     let earliest = this.clusters.get(block.tail);
     while (earliest && earliest.f >= horizon) {
@@ -373,18 +389,18 @@ export class RegisterChecker {
       this.drop(c, proof);
   }
 
-  private drop(cluster: Cluster, proof: ProofOfDeath): void {
+  private drop(cluster: Cluster, proof: RetirementProof): void {
     this.clusters.delete(cluster.version);
-    this.bury(cluster, false, cluster.next, proof);
+    this.retire(cluster, false, cluster.next, proof);
   }
 
-  private bury(
+  private retire(
     cluster: Cluster,
     failed: boolean,
     next: VersionId | null,
-    proof: ProofOfDeath,
+    proof: RetirementProof,
   ): void {
     const { version, fOp, call } = cluster;
-    this.graves.bury({ version, epoch: this.epoch, failed, next, fOp, proof }, call === BEFORE);
+    this.retired.retire({ version, epoch: this.epoch, failed, next, fOp, proof }, call === BEFORE);
   }
 }

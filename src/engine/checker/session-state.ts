@@ -1,40 +1,39 @@
 /**
- * What one session has done and seen, for the four session guarantees. Per key and
- * guarantee it keeps the versions that a later read may not be older than: only the newest of those
- * that can be compared, so nearly always one.
+ * Per-session state for the four session guarantees. For each key and guarantee it holds the lower bounds for
+ * later reads: the newest of any comparable versions, so usually just one.
  */
 import type { VersionId } from '../model.ts';
 import type { Guarantee, SessionStatus, SessionViolation } from './verdict.ts';
 
-/** A version that a session may not go back behind: it, or somebody it knows of, read or wrote it. */
+/** A lower bound for a session's reads: a version read or written by this session or one it depends on. */
 export interface Floor {
   readonly version: VersionId;
-  /** The write whose maker did so, where the session knows of it through that; null: its own deed. */
+  /** The observed write through which the session inherited this bound; null if from its own operation. */
   readonly via: VersionId | null;
-  /** An earlier floor that cannot be compared with this one. */
+  /** Link to an earlier bound that is incomparable with this one. */
   readonly beside: Floor | undefined;
 }
 
-/** How one version stands to another: as old, older (and how we know), newer, or nobody can tell. */
-export type Age = 'same' | 'values' | 'versions' | 'newer' | 'undecided';
-/** How the first stands to the second. */
-export type Ages = (a: VersionId, b: VersionId) => Age;
+/** Order of one version relative to another. `values` and `versions` both mean older, and name the evidence. */
+export type RelativeAge = 'same' | 'values' | 'versions' | 'newer' | 'undecided';
+/** Compares version `a` with version `b`. */
+export type CompareVersions = (a: VersionId, b: VersionId) => RelativeAge;
 
-export const GUARANTEES = [
+export const SESSION_GUARANTEES = [
   'read-your-writes',
   'monotonic-reads',
   'monotonic-writes',
   'writes-follow-reads',
 ] as const satisfies readonly Guarantee[];
 
-/** One guarantee towards one session: what binds it, and how its reads have stood so far. */
-export class Duty {
+/** State of one guarantee for one session: its lower bounds and the results of its reads so far. */
+export class GuaranteeState {
   checked = 0;
   undecided = 0;
   violations = 0;
   first: SessionViolation | null = null;
   readonly guarantee: Guarantee;
-  /** By key, the latest. They are replaced, never changed: clones share them. */
+  /** The latest bound for each key. Bounds are immutable, so clones share them. */
   private floors: (Floor | undefined)[] = [];
 
   constructor(guarantee: Guarantee) {
@@ -45,8 +44,8 @@ export class Duty {
     return this.floors[key];
   }
 
-  /** Adds a floor unless one that is there makes it superfluous. True when it was news. */
-  raise(key: number, version: VersionId, via: VersionId | null, ageOf: Ages): boolean {
+  /** Adds a lower bound unless an existing one implies it. Returns true if it was added. */
+  raise(key: number, version: VersionId, via: VersionId | null, ageOf: CompareVersions): boolean {
     const latest = this.floors[key];
     let staying: Floor[] | undefined;
     for (let floor = latest; floor; floor = floor.beside) {
@@ -58,8 +57,8 @@ export class Duty {
     return true;
   }
 
-  clone(): Duty {
-    const copy = new Duty(this.guarantee);
+  clone(): GuaranteeState {
+    const copy = new GuaranteeState(this.guarantee);
     copy.checked = this.checked;
     copy.undecided = this.undecided;
     copy.violations = this.violations;
@@ -73,14 +72,14 @@ const linked = (beside: Floor | undefined, floor: Floor): Floor =>
   floor.beside === beside ? floor : { version: floor.version, via: floor.via, beside };
 
 /**
- * Which versions a session has read and written, in order. Kept as numbers: as objects they would be a good
- * part of all that a long run holds on to, and that is what the garbage collector has to carry about.
+ * The versions that a session has read and written, in order. Packed as numbers, because objects would make up
+ * much of a long run's heap and slow down the GC.
  */
-class Deeds {
+class AccessLog {
   length = 0;
   /**
-   * Of each the version, then twice the number of its key and one more for a write. Clones share the array:
-   * it is only ever pushed to, and each trusts no more than its own length.
+   * Pairs of (version, 2 * key + 1 if a write). Clones share this append-only array, and each reads only up to its
+   * own `length`.
    */
   private numbers: number[] = [];
 
@@ -102,22 +101,22 @@ class Deeds {
     return (this.numbers[2 * index + 1]! & 1) === 1;
   }
 
-  clone(): Deeds {
-    return Object.assign(new Deeds(), this);
+  clone(): AccessLog {
+    return Object.assign(new AccessLog(), this);
   }
 }
 
 export class SessionState {
-  deeds = new Deeds();
-  /** By client: how many of its deeds this session rests on since it saw a write of that client. */
+  accesses = new AccessLog();
+  /** For each client, how many of its accesses this session depends on through observed writes. */
   known: number[] = [];
-  readonly duties: Readonly<Record<Guarantee, Duty>>;
-  /** The same in a row: each read is held against all of them. */
-  readonly allDuties: readonly Duty[];
+  readonly duties: Readonly<Record<Guarantee, GuaranteeState>>;
+  /** The values of `duties` as an array, because every read is checked against all of them. */
+  readonly allDuties: readonly GuaranteeState[];
 
-  constructor(duties = perGuarantee((guarantee) => new Duty(guarantee))) {
+  constructor(duties = perGuarantee((guarantee) => new GuaranteeState(guarantee))) {
     this.duties = duties;
-    this.allDuties = GUARANTEES.map((guarantee) => duties[guarantee]);
+    this.allDuties = SESSION_GUARANTEES.map((guarantee) => duties[guarantee]);
   }
 
   status(guarantee: Guarantee): SessionStatus[Guarantee] {
@@ -129,7 +128,7 @@ export class SessionState {
 
   clone(): SessionState {
     const copy = new SessionState(perGuarantee((guarantee) => this.duties[guarantee].clone()));
-    copy.deeds = this.deeds.clone();
+    copy.accesses = this.accesses.clone();
     copy.known = this.known.slice();
     return copy;
   }

@@ -1,22 +1,16 @@
 /**
- * The session guarantees (Terry et al. 1994), live, per client, from the history. A
- * session is a client: all it asks, one thing at a time. Each answer that names the version it saw
- * is a read, that of an update or a declined update too. A read of version v of key k breaks
+ * Checks the session guarantees (Terry et al. 1994) online, with one session per client. Any reply that names the
+ * version it saw counts as a read, including updates. A read of version v of key k violates:
+ * - read your writes, if v is older than this session's acknowledged write of k
+ * - monotonic reads, if v is older than a version of k that this session has read
+ * - monotonic writes, if the session has read a write w whose author had earlier written a newer k
+ * - writes follow reads, if w's author had earlier read a newer k
  *
- *   read your writes     v is older than a write of k that this session was told had succeeded
- *   monotonic reads      v is older than a version of k that this session has read
- *   monotonic writes     the session had read a write w2 of another; that one's earlier acknowledged
- *                        write of k is newer than v
- *   writes follow reads  the same, with a version of k that w2's maker had read before it made w2
+ * The last two track a prefix of every other session's accesses (a version vector), which costs readers x
+ * accesses. They are checked for the first 32 clients (phones come first) and are unknown for the rest.
  *
- * What a session's writes rest on is a prefix of its deeds, so a reader keeps one number per other
- * client (a version vector of sessions) and takes over what is new in a prefix once. That costs
- * readers x deeds: the last two are judged for the first 32 clients (phones come first), and stay
- * unknown for the rest of a crowd.
- *
- * Older: by values, where answers say that one version was made from the other; else by the order
- * the servers give versions, if there is one (basis "versions"); else it is not judged, and counted
- * as undecided. Concurrent versions are not older.
+ * "Older" comes from update ancestry, or else from the servers' version order (basis "versions"); without either
+ * the read is undecided. Concurrent versions are not older.
  */
 import { ByKey } from '../history/by-key.ts';
 import { ByOperation } from '../history/by-operation.ts';
@@ -26,13 +20,13 @@ import { INITIAL, clientOf } from '../model.ts';
 import type { ClientId, VersionId } from '../model.ts';
 import { Lineage } from './lineage.ts';
 import { SessionState, perGuarantee } from './session-state.ts';
-import type { Ages, Duty } from './session-state.ts';
+import type { CompareVersions, GuaranteeState } from './session-state.ts';
 import type { SessionStatus, SessionViolation } from './verdict.ts';
 
-/** Below 0: `a` is older than `b` by the servers' order; 0 or undefined: it does not tell. */
+/** The servers' version order: negative if `a` is older than `b`; 0 or undefined if unknown. */
 export type VersionOrder = (a: VersionId, b: VersionId) => number | undefined;
 
-/** Live, so many clients' reads are held against what others' writes rest on. */
+/** Number of clients for which the online check covers monotonic writes and writes follow reads. */
 const READERS = 32;
 
 export class SessionChecker {
@@ -40,12 +34,12 @@ export class SessionChecker {
   private readonly readers: number;
   private lineage = new Lineage();
   private sessions: SessionState[] = [];
-  /** Whether a session's state belongs to this checker alone. */
+  /** Copy-on-write flags: true if a session's state is not shared with a clone. */
   private own: boolean[] = [];
-  /** Numbers of the keys, in the order of their first answers. */
+  /** Key numbers, assigned in order of first reply. */
   private keys = new ByKey<number>();
   private keyCount = 0;
-  /** By write: how many deeds its session had done when it set out. */
+  /** For each write, the length of its session's access log when the write was invoked. */
   private origins = new ByOperation<number>();
   private found = new ChunkedList<SessionViolation>();
 
@@ -54,35 +48,35 @@ export class SessionChecker {
     this.readers = readers;
   }
 
-  /** Takes the next event of the run, with its record; returns what it broke. */
+  /** Processes the next event with its operation record, and returns the violations it causes. */
   push(event: HistoryEvent, record: OperationRecord): readonly SessionViolation[] {
     const { client, op } = record;
     if (event.type === 'invoke') {
-      if (op.f !== 'read') this.setOut(record);
+      if (op.f !== 'read') this.recordInvocation(record);
       return NOTHING;
     }
     if (event.type !== 'ok') return NOTHING;
     const key = this.keyOf(event);
     const seen = event.f === 'read' ? event.version : event.seen;
     if (event.f !== 'read' && seen !== undefined) this.lineage.link(record.id, seen);
-    // A cas says what it expected, which need not be what this session had read before.
+    // A CAS names the version it expected, which this session need not have read; do not count it as a read.
     const broken =
       seen === undefined || op.f === 'cas' ? NOTHING : this.read(event, client, key, seen);
     if (event.f !== 'read') this.wrote(client, key, record.id);
     return broken;
   }
 
-  /** The same for the invocation of a change. */
-  setOut({ id, client }: OperationRecord): void {
-    this.origins.set(id, this.at(client)?.deeds.length ?? 0);
+  /** Records the invocation of a write. */
+  recordInvocation({ id, client }: OperationRecord): void {
+    this.origins.set(id, this.at(client)?.accesses.length ?? 0);
   }
 
-  /** Everything found so far, in order. */
+  /** All violations found so far, in order. */
   get violations(): readonly SessionViolation[] {
     return this.found.toArray();
   }
 
-  /** The newest of them, in order. */
+  /** The last `count` violations, in order. */
   latest(count: number): readonly SessionViolation[] {
     const from = Math.max(0, this.found.length - count);
     return Array.from({ length: this.found.length - from }, (_, i) => this.found.at(from + i)!);
@@ -97,7 +91,7 @@ export class SessionChecker {
     return perGuarantee((guarantee) => session.status(guarantee));
   }
 
-  /** `order` takes the place of this checker's, which belongs to the run that is left. */
+  /** Pass the cloned run's `order`; the current one refers to the original run. */
   clone(order: VersionOrder = this.order): SessionChecker {
     const copy = new SessionChecker(order, this.readers);
     copy.lineage = this.lineage.clone();
@@ -119,16 +113,16 @@ export class SessionChecker {
   ): readonly SessionViolation[] {
     const session = this.writable(client);
     let broken = NOTHING;
-    for (const duty of session.allDuties) {
-      const violation = this.judge(duty, event, client, key, version);
+    for (const guaranteeState of session.allDuties) {
+      const violation = this.judge(guaranteeState, event, client, key, version);
       if (!violation) continue;
-      duty.violations++;
-      duty.first ??= violation;
+      guaranteeState.violations++;
+      guaranteeState.first ??= violation;
       this.found.push(violation);
       broken = [...broken, violation];
     }
-    const isNews = session.duties['monotonic-reads'].raise(key, version, null, this.ageOf);
-    if (isNews) session.deeds.push(key, version, false);
+    const isNew = session.duties['monotonic-reads'].raise(key, version, null, this.ageOf);
+    if (isNew) session.accesses.push(key, version, false);
     this.learn(session, client, version);
     return broken;
   }
@@ -136,35 +130,37 @@ export class SessionChecker {
   private wrote(client: ClientId, key: number, version: VersionId): void {
     const session = this.writable(client);
     session.duties['read-your-writes'].raise(key, version, null, this.ageOf);
-    session.deeds.push(key, version, true);
+    session.accesses.push(key, version, true);
   }
 
-  /** The session has read a write: what its maker had done and read by then now binds it, too. */
+  /** After a session reads `write`, it inherits the accesses that the write's author had made before it. */
   private learn(session: SessionState, client: ClientId, write: VersionId): void {
-    const maker = clientOf(write);
-    if (write === INITIAL || maker === client || client >= this.readers) return;
+    const author = clientOf(write);
+    if (write === INITIAL || author === client || client >= this.readers) return;
     const until = this.origins.get(write);
     if (until === undefined) return;
-    const { deeds } = this.at(maker) ?? NOBODY;
+    const { accesses } = this.at(author) ?? NOBODY;
     const { duties, known } = session;
-    for (let i = known[maker] ?? 0; i < until; i++) {
-      const duty = deeds.isWrite(i) ? duties['monotonic-writes'] : duties['writes-follow-reads'];
-      duty.raise(deeds.keyAt(i), deeds.versionAt(i), write, this.ageOf);
+    for (let i = known[author] ?? 0; i < until; i++) {
+      const guaranteeState = accesses.isWrite(i)
+        ? duties['monotonic-writes']
+        : duties['writes-follow-reads'];
+      guaranteeState.raise(accesses.keyAt(i), accesses.versionAt(i), write, this.ageOf);
     }
-    known[maker] = Math.max(known[maker] ?? 0, until);
+    known[author] = Math.max(known[author] ?? 0, until);
   }
 
-  /** At most one violation of a guarantee per read: the earliest floor that it went behind. */
+  /** Checks one read against one guarantee. Reports at most one violation, for the earliest bound broken. */
   private judge(
-    duty: Duty,
+    guaranteeState: GuaranteeState,
     event: HistoryEvent,
     client: ClientId,
     key: number,
     returned: VersionId,
   ): SessionViolation | null {
-    let floor = duty.floorOf(key);
+    let floor = guaranteeState.floorOf(key);
     if (!floor) return null;
-    duty.checked++;
+    guaranteeState.checked++;
     let undecided = false;
     let violation: SessionViolation | null = null;
     for (; floor; floor = floor.beside) {
@@ -172,7 +168,7 @@ export class SessionChecker {
       const basis = this.ageOf(returned, expected);
       undecided ||= basis === 'undecided';
       if (basis !== 'values' && basis !== 'versions') continue;
-      const { guarantee } = duty;
+      const { guarantee } = guaranteeState;
       const { index: at, time, operation: blame, service, key } = event;
       violation = {
         guarantee,
@@ -188,11 +184,11 @@ export class SessionChecker {
         basis,
       };
     }
-    if (undecided && !violation) duty.undecided++;
+    if (undecided && !violation) guaranteeState.undecided++;
     return violation;
   }
 
-  private readonly ageOf: Ages = (a, b) => {
+  private readonly ageOf: CompareVersions = (a, b) => {
     const kinship = this.lineage.kinship(a, b);
     if (kinship === 'same') return 'same';
     if (kinship !== 'none') return kinship === 'ancestor' ? 'values' : 'newer';

@@ -1,7 +1,7 @@
 /**
- * Staleness of ok reads from values alone, so comparable across rules: k = writes of the key that were
- * acknowledged before the read began and began after the returned version's own write had finished; t = how
- * long before the read the first of them finished.
+ * Staleness of successful reads, computed from values alone so that modes are comparable. k counts the key's
+ * writes that began after the returned write finished and were acknowledged before the read began; t is the time
+ * from the first of those acknowledgements to the read.
  */
 import { ByKey } from '../history/by-key.ts';
 import { ChunkedList } from '../history/chunked-list.ts';
@@ -10,19 +10,19 @@ import { INITIAL } from '../model.ts';
 import type { Micros, OperationId } from '../model.ts';
 
 export interface Staleness {
-  /** Newer acknowledged writes the read missed; 0 = fresh. */
+  /** Number of newer acknowledged writes that the read missed; 0 means fresh. */
   readonly k: number;
-  /** How long the first of them had been acknowledged when the read began. */
+  /** Time from the acknowledgement of the first missed write to the start of the read. */
   readonly t: Micros;
 }
 
 type Lookup = (id: OperationId) => OperationRecord | undefined;
 
 export class StalenessMeter {
-  /** Acknowledged writes per key in the order they finished. */
+  /** Acknowledged writes per key, in completion order. */
   private writes = new ByKey<ChunkedList<OperationRecord>>();
 
-  /** The staleness of an ok read (a declined update is one too); null for every other event. */
+  /** Returns the staleness of a successful read or declined update, and null for any other event. */
   push(event: HistoryEvent, record: OperationRecord, lookup: Lookup): Staleness | null {
     if (event.type !== 'ok') return null;
     const { service, key } = event;
@@ -43,7 +43,7 @@ export class StalenessMeter {
   }
 }
 
-/** Index at which a version's write was acknowledged; Infinity when it never was. */
+/** Event index at which a version's write was acknowledged; Infinity if it never was. */
 function finishOf(version: OperationId, lookup: Lookup): number {
   if (version === INITIAL) return -Infinity;
   const write = lookup(version);
@@ -57,7 +57,7 @@ function staleness(
 ): Staleness {
   let k = 0;
   let earliest = Infinity;
-  // Newest first; a write that finished before the returned one did cannot have begun after it.
+  // Scan newest first, and stop at writes that finished before the returned one: they cannot be newer.
   for (let i = (writes?.length ?? 0) - 1; i >= 0; i--) {
     const write = writes!.at(i)!;
     if (write.finishedIndex <= finish) break;

@@ -1,27 +1,27 @@
-/** Transactions as recorded: lists of steps on records, each with what it read or wrote. */
+/** Recorded transactions as lists of read, write and append steps. */
 import type { RecordedOperation } from '../history/recorded.ts';
 
-/** `r` reads, `w` writes a register, `append` puts one more element behind a list's others. */
-export interface Step {
+/** One step of a transaction: `r` reads, `w` writes a register, `append` appends to a list. */
+export interface MicroOperation {
   readonly f: 'r' | 'w' | 'append';
   readonly key: string;
-  /** Read: what was there. Null: nothing had been written, or nobody knows what was read. */
+  /** The value written or read. For a read, null means unwritten or unknown. */
   readonly value: unknown;
 }
 
-export interface Transaction {
-  /** Position among the history's operations. */
+export interface RecordedTransaction {
+  /** Index among the history's operations. */
   readonly at: number;
   readonly process: number | string;
-  /** `info`: nobody knows whether it happened; of its reads nothing is known. */
+  /** `info` means that the outcome and the read results are unknown. */
   readonly type: 'ok' | 'fail' | 'info';
-  readonly steps: readonly Step[];
-  /** Positions of its events; `end` is Infinity where nobody knows. */
+  readonly steps: readonly MicroOperation[];
+  /** Event indices of invocation and completion. `end` is Infinity if the outcome is unknown. */
   readonly call: number;
   readonly end: number;
 }
 
-const SHORT: Readonly<Record<string, Step['f']>> = {
+const SHORT: Readonly<Record<string, MicroOperation['f']>> = {
   r: 'r',
   read: 'r',
   w: 'w',
@@ -29,34 +29,34 @@ const SHORT: Readonly<Record<string, Step['f']>> = {
   append: 'append',
 };
 
-export function transactionOf(operation: RecordedOperation): Transaction {
+export function transactionOf(operation: RecordedOperation): RecordedTransaction {
   const { index: at, process, type, asked, answered, call, end, key: of } = operation;
-  const told = (type === 'ok' ? (answered ?? asked) : asked) as readonly (readonly unknown[])[];
-  const steps = told.map(([f, key, value]): Step => {
-    // Under a key of its own there are other records of the same names.
+  const rawSteps = (type === 'ok' ? (answered ?? asked) : asked) as readonly (readonly unknown[])[];
+  const steps = rawSteps.map(([f, key, value]): MicroOperation => {
+    // Prefix with the operation's key, since each key is a separate namespace.
     const name = of === null ? String(key) : `${of}/${String(key)}`;
     return { f: SHORT[String(f)]!, key: name, value: value ?? null };
   });
   return { at, process, type, steps, call, end };
 }
 
-/** What a map knows a value by: values that are alike are one. */
-export const nameOf = (value: unknown): unknown =>
+/** A Map key for `value`, such that structurally equal values share one key. */
+export const valueKeyOf = (value: unknown): unknown =>
   typeof value === 'object' && value !== null ? JSON.stringify(value) : value;
 
-/** The versions that a transaction saw of others and replaced or added to, by record and value. */
-export function updatesOf({ type, steps }: Transaction): readonly string[] {
+/** The versions that a transaction read and then overwrote or appended to, as JSON of [key, value]. */
+export function updatesOf({ type, steps }: RecordedTransaction): readonly string[] {
   if (type !== 'ok') return [];
   const seen = new Map<string, unknown>();
   const touched = new Set<string>();
-  const written = new Map<string, Step['f']>();
+  const written = new Map<string, MicroOperation['f']>();
   for (const { f, key, value } of steps) {
     if (f !== 'r') written.set(key, f);
     else if (!touched.has(key)) seen.set(key, value);
     touched.add(key);
   }
   return [...seen].flatMap(([key, value]) => {
-    // An empty list may be written as nil.
+    // An empty list may be recorded as nil.
     const version = written.get(key) === 'append' ? (value ?? []) : value;
     return written.has(key) ? [JSON.stringify([key, version])] : [];
   });

@@ -1,10 +1,10 @@
-/** Recorded transactions: whether one order of all explains them, and which models are ruled out. */
+/** Checks recorded transactions for strict serializability and finds the strongest level that holds. */
 import { operationsOf } from '../history/recorded.ts';
 import type { RecordedHistory, RecordedModel, RecordedOperation } from '../history/recorded.ts';
 import type { Judgement, Witness } from './judgement.ts';
 import { judgeLinearizable } from './search/judge.ts';
 import type { JudgeOptions } from './search/judge.ts';
-import { knownAt } from './search/objects.ts';
+import { operationsUntil } from './search/objects.ts';
 import { SerialOrder } from './search/serial-order.ts';
 import { ISOLATION } from './serial/anomalies.ts';
 import type { Isolation } from './serial/anomalies.ts';
@@ -12,35 +12,38 @@ import { hasAnomaly, isolationOf } from './serial/judge.ts';
 import type { Anomaly } from './serial/judge.ts';
 import { Lists } from './serial/list-append.ts';
 import { readsApartFromWrites, unitsOf } from './search/reads-from.ts';
-import { Registers } from './serial/rw-register.ts';
+import { RwRegisters } from './serial/rw-register.ts';
 import { transactionOf } from './steps.ts';
-import type { Transaction } from './steps.ts';
+import type { RecordedTransaction } from './steps.ts';
 
 export interface IsolationJudgement extends Judgement {
-  /** Why the verdict is unknown, where it is not that the search ended first. */
+  /** Set if the verdict is unknown because of ambiguous reads instead of an exhausted budget. */
   readonly why?: 'undecided';
-  /** What single answers show, then cycles, the shortest first. */
+  /** Non-cycle anomalies first, then cycles, shortest first. */
   readonly anomalies: readonly Anomaly[];
-  /** The strongest model that is not ruled out; null: not even the weakest. Absent: the verdict is unknown. */
+  /** The strongest isolation level not ruled out; null if none. Absent if the verdict is unknown. */
   readonly holds?: Isolation | null;
-  /** No anomaly rules `holds` out, but no order of the registers' writes was found that keeps it. */
+  /** No anomaly rules out `holds`, but the search found no write order that satisfies it. */
   readonly isUnproven?: true;
 }
 
-/** Of a longer history it is not sought since when it contradicts itself. */
+/** Limits (operations, search steps) for locating the first violating event. */
 const MOST_TO_DATE = 20_000;
 const STEPS_TO_DATE = 100_000;
-/** For an order that keeps a weaker model: so many steps for each transaction, and so many in any case. */
+/** Search budget for a weaker isolation level: steps per transaction, plus a base amount. */
 const STEPS_A_TRANSACTION = 20;
 const LEAST_STEPS = 100_000;
 
 export const isTransactional = (model: RecordedModel): boolean =>
   model === 'list-append' || model === 'rw-register';
 
-const recordsOf = ({ model, init }: RecordedHistory, transactions: readonly Transaction[]) =>
-  model === 'list-append' ? new Lists(transactions, init) : new Registers(transactions, init);
+const recordsOf = (
+  { model, init }: RecordedHistory,
+  transactions: readonly RecordedTransaction[],
+) =>
+  model === 'list-append' ? new Lists(transactions, init) : new RwRegisters(transactions, init);
 
-/** Strict serializability, as Jepsen's tests ask for it; `holds` says what is left without it. */
+/** Checks strict serializability, as Jepsen's tests do. `holds` is the strongest level that remains. */
 export function judgeIsolation(
   history: RecordedHistory,
   options: JudgeOptions = {},
@@ -51,23 +54,30 @@ export function judgeIsolation(
   const records = recordsOf(history, transactions);
   const { length } = operations;
   const judged = { model, operations: length, steps: length, firstBad: null, witness: null };
-  if (records instanceof Lists && !records.isTold) {
+  if (records instanceof Lists && !records.isUnambiguous) {
     return { ...judged, verdict: 'unknown', why: 'undecided', anomalies: [] };
   }
   const { anomalies, holds } = isolationOf(transactions, records, !isUntimed);
-  // Then every dependency is known, and no cycle means an order.
+  // If the version order is total, every dependency is known and an acyclic graph implies a valid order.
   const isWhole = records instanceof Lists || records.isWhole;
-  const kept = (most: Isolation | null) =>
-    isWhole ? { holds: most } : strongestKept(transactions, init, most);
+  const strongestLevel = (most: Isolation | null) =>
+    isWhole ? { holds: most } : strongestSatisfied(transactions, init, most);
   const [simplest] = anomalies;
   if (simplest) {
     const firstBad = firstBadOf(history, operations, isWhole);
     const witness = witnessOf(simplest);
-    return { ...judged, verdict: 'violated', firstBad, witness, anomalies, ...kept(holds) };
+    return {
+      ...judged,
+      verdict: 'violated',
+      firstBad,
+      witness,
+      anomalies,
+      ...strongestLevel(holds),
+    };
   }
   if (isWhole) return { ...judged, verdict: 'ok', anomalies, holds };
   if (isUntimed) {
-    const found = kept(holds);
+    const found = strongestLevel(holds);
     if (found.holds !== holds) return { ...judged, verdict: 'violated', anomalies, ...found };
     if (!('isUnproven' in found)) return { ...judged, verdict: 'ok', anomalies, holds };
     const isAmbiguous = records.twice.size > 0;
@@ -75,12 +85,12 @@ export function judgeIsolation(
   }
   const searched = { ...judgeLinearizable(history, options), anomalies };
   if (searched.verdict === 'unknown') return searched;
-  return { ...searched, ...(searched.verdict === 'ok' ? { holds } : kept(ISOLATION[1])) };
+  return { ...searched, ...(searched.verdict === 'ok' ? { holds } : strongestLevel(ISOLATION[1])) };
 }
 
-/** Registers do not show the order of their writes: from `most` down, the first model that has one. */
-function strongestKept(
-  transactions: readonly Transaction[],
+/** The strongest level, from `most` down, for which some write order exists. Registers do not reveal theirs. */
+function strongestSatisfied(
+  transactions: readonly RecordedTransaction[],
   init: unknown,
   most: Isolation | null,
 ): { readonly holds: Isolation | null; readonly isUnproven?: true } {
@@ -88,7 +98,7 @@ function strongestKept(
   if (most === null) return { holds: null };
   if (units === 'ambiguous') return { holds: most, isUnproven: true };
   for (const holds of ISOLATION.slice(ISOLATION.indexOf(most))) {
-    // These ask only that the known dependencies have no cycle.
+    // These levels only require the known dependencies to be acyclic.
     if (holds === 'read-committed' || holds === 'read-uncommitted') return { holds };
     if (units === 'impossible') continue;
     if (holds === 'serializable') for (const unit of units) unit.after = null;
@@ -109,11 +119,11 @@ function firstBadOf(
   const { events, isUntimed } = history;
   if (isUntimed || operations.length > MOST_TO_DATE) return null;
   const firstBad = firstOf(events.length, (until) => {
-    const known = knownAt(operations, until).map(transactionOf);
+    const known = operationsUntil(operations, until).map(transactionOf);
     return hasAnomaly(known, recordsOf(history, known));
   });
   if (isWhole) return firstBad;
-  // What the order of writes would have shown, had anybody told it, may have been wrong before.
+  // With a partial version order, the search may find a violation earlier than the first anomaly.
   const before = { ...history, events: events.slice(0, firstBad) };
   const options = { maxSteps: STEPS_TO_DATE, explained: false };
   return judgeLinearizable(before, options).firstBad ?? firstBad;
@@ -126,7 +136,7 @@ const witnessOf = ({ operations, edges }: Anomaly): Witness => ({
   fine: [],
 });
 
-/** The first position at which something that stays so is so. */
+/** Binary search for the first index at which the monotonic predicate `holds` is true. */
 function firstOf(length: number, holds: (at: number) => boolean): number {
   let [before, at] = [-1, length - 1];
   while (at - before > 1) {

@@ -1,29 +1,31 @@
-/** Verdicts and evidence: kind + parameters; sentences live in words/. */
+/** Verdict and evidence types. They hold kinds and parameters only; the text is in i18n/. */
 import type { ClientId, Key, Micros, OperationId, VersionId } from '../model.ts';
 
-/** Unknown is a third verdict and never renders as green. */
+/** `unknown` is a verdict of its own and must never be displayed as a pass. */
 export type Verdict = 'ok' | 'violated' | 'unknown';
 
 export type EdgeWhy = 'real-time' | 'reads-from' | 'session' | 'overwrite' | 'update';
 
-/** Proof that no single order of the operations explains the history. */
+/** Proof that a history is not linearizable. */
 export interface Violation {
   readonly model: 'linearizability';
   /**
-   * fork: two successful updates from one version. stale: a read of a version after a newer one was
-   * necessarily current. backwards: same, and the newer one was *read* before. thin-air: a value
-   * nobody wrote, or a write that failed. order: any other contradiction of two blocks.
+   * - `fork`: two successful updates of the same version.
+   * - `stale`: a read of a version after a newer one must have been current.
+   * - `backwards`: a stale read where the newer version had already been read.
+   * - `thin-air`: a read of a value that was never written or whose write failed.
+   * - `order`: any other ordering conflict.
    */
   readonly kind: 'fork' | 'stale' | 'backwards' | 'thin-air' | 'order';
   readonly key: Key;
-  /** Index of the history event at which it became inevitable. */
+  /** Index of the history event at which the violation became certain. */
   readonly at: number;
   readonly time: number;
-  /** The operation whose completion revealed it. */
+  /** The operation whose completion revealed the violation. */
   readonly blame: OperationId;
-  /** The operations that prove it (a small set). */
+  /** A small set of operations that proves the violation. */
   readonly operations: readonly OperationId[];
-  /** The two versions that cannot be ordered (fork: both updates; stale: read version, newer one). */
+  /** The two conflicting versions: both updates for `fork`; the read and the newer version for `stale`. */
   readonly versions: readonly VersionId[];
   readonly edges: readonly {
     readonly from: OperationId;
@@ -37,36 +39,39 @@ export interface Violation {
 export type Guarantee =
   'read-your-writes' | 'monotonic-reads' | 'monotonic-writes' | 'writes-follow-reads';
 
-/** A read that went back behind a version its session may not go back behind. */
+/** A read that returned a version older than a session guarantee allows. */
 export interface SessionViolation {
   readonly guarantee: Guarantee;
   readonly client: ClientId;
   readonly service: string;
   readonly key: Key;
-  /** Index and time of the history event that showed it. */
+  /** Index and time of the history event that revealed the violation. */
   readonly at: number;
   readonly time: Micros;
-  /** The read, or the update or declined update that read. */
+  /** The offending read, update or declined update. */
   readonly blame: OperationId;
   readonly returned: VersionId;
-  /** The newer version, and the write that carried the duty to know it (monotonic writes, writes follow reads). */
+  /**
+   * The newer version that should have been seen. For monotonic writes and writes follow reads, `via` is the
+   * observed write that required it.
+   */
   readonly expected: VersionId;
   readonly via: VersionId | null;
-  /** How we know which is older: from answers alone, or from the order the servers gave the versions. */
+  /** How the two versions were ordered: from replies alone, or from the servers' version order. */
   readonly basis: 'values' | 'versions';
 }
 
-/** How a session stands. Unknown: nothing to check yet, or something that could not be judged. */
+/** A session's status per guarantee. `unknown` means nothing was checked yet or a read was undecided. */
 export type SessionStatus = Readonly<
   Record<
     Guarantee,
     {
       readonly verdict: Verdict;
-      /** Reads that had something to be held against; of these, those nobody can judge; and broken. */
+      /** Counts of reads that had a bound to check, and of the undecided and violating ones among them. */
       readonly checked: number;
       readonly undecided: number;
       readonly violations: number;
-      /** The first read that broke it: its evidence. */
+      /** The first violation, or null. */
       readonly first: SessionViolation | null;
     }
   >

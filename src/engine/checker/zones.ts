@@ -1,33 +1,30 @@
 /**
- * Clusters and blocks: what a register's history says about when each value was current.
+ * Clusters and blocks describe when each version of a register was current. Times are event indices.
  *
- * The cluster of a version is its write plus the operations that returned it. Successful
- * read-modify-writes glue the new version's cluster right behind the one they saw; such a chain is a
- * block. With f = the earliest finish and s = the latest start inside, a history is linearizable iff
- * no two blocks U, V have f_U < s_V and f_V < s_U, and inside a block no later cluster finished
- * before an earlier one started (Gibbons & Korach 1997; online: Golab, Li, Shah 2011).
- *
- * Instants are event indices.
+ * A version's cluster is its write plus the operations that returned it. A successful read-modify-write chains its
+ * cluster directly after the one it saw; such a chain is a block. With f the earliest completion and s the latest
+ * invocation, a history is linearizable iff no two blocks U, V have f_U < s_V and f_V < s_U, and within a block no
+ * later cluster completed before an earlier one started (Gibbons & Korach 1997; online: Golab, Li, Shah 2011).
  */
 import type { OperationId, VersionId } from '../model.ts';
 
-/** Before the history, and not yet: whole numbers like all instants, which engines keep in place. */
+/** Sentinel event indices. Small integers instead of infinities, so that JS engines store them unboxed. */
 export const BEFORE = -1;
 export const NOT_YET = 2 ** 30 - 1;
 
-/** Plain data, linked by ids, so that a clone is a copy of two maps. */
+/** A version's write and reads. Plain data linked by ids, so cloning only copies two maps. */
 export interface Cluster {
   readonly version: VersionId;
-  /** Index of the write's invocation; `BEFORE` for a value that was there. */
+  /** Event index of the write's invocation; `BEFORE` for an initial value. */
   readonly call: number;
-  /** What became of the write. An unknown one may take effect at any later time, or never. */
+  /** The write's outcome. An `unknown` write may take effect at any later time, or never. */
   write: 'open' | 'ok' | 'unknown';
-  /** Neighbours in its chain. */
+  /** Adjacent versions in the update chain. */
   previous: VersionId | null;
   next: VersionId | null;
-  /** A cas names its predecessor at invocation; the glue counts once the new version is observed. */
+  /** For a CAS, its expected version. The two are chained once the new version is observed. */
   readonly expects: VersionId | null;
-  /** Id of its block; 0 = not observed yet: the write may never have happened. */
+  /** The block's id; 0 if the version is still unobserved and may never have been written. */
   block: number;
   f: number;
   fOp: OperationId;
@@ -40,7 +37,7 @@ export interface Block {
   readonly id: number;
   tail: VersionId;
   f: number;
-  /** The operation that finished at f, and the version it asserted. */
+  /** The operation that completed at `f`, and the version it observed or wrote. */
   fOp: OperationId;
   fVersion: VersionId;
   fByRead: boolean;
@@ -49,8 +46,8 @@ export interface Block {
   sVersion: VersionId;
 }
 
-/** The cluster of a version that was current before anything else is known, alone in its block. */
-export const present = (version: VersionId, block: number): Cluster => ({
+/** Creates the cluster of an initial version, alone in `block`. */
+export const initialCluster = (version: VersionId, block: number): Cluster => ({
   version,
   call: BEFORE,
   write: 'ok',
@@ -65,7 +62,7 @@ export const present = (version: VersionId, block: number): Cluster => ({
   sOp: version,
 });
 
-/** The cluster of a write, invoked at `call`, that nobody has seen yet. */
+/** Creates the cluster of a still unobserved write invoked at `call`. */
 export function unseen(
   version: VersionId,
   call: number,
@@ -88,12 +85,12 @@ export function unseen(
   };
 }
 
-/** True when neither block can come first. */
+/** True if each block must precede the other. */
 export function contradict(u: Block, v: Block): boolean {
   return u.f < v.s && v.f < u.s;
 }
 
-/** Widens a cluster or a block by an operation that started at `call`. Says whether `s` grew. */
+/** Extends a cluster or block with an operation invoked at `call`. Returns true if `s` increased. */
 export function widen(zone: Cluster | Block, call: number, op: OperationId): boolean {
   if (call <= zone.s) return false;
   zone.s = call;
@@ -101,8 +98,8 @@ export function widen(zone: Cluster | Block, call: number, op: OperationId): boo
   return true;
 }
 
-/** A new block with one cluster in it. */
-export function blockOf(id: number, cluster: Cluster): Block {
+/** Creates a block that contains only `cluster`. */
+export function singletonBlock(id: number, cluster: Cluster): Block {
   return {
     id,
     tail: cluster.version,
@@ -116,8 +113,8 @@ export function blockOf(id: number, cluster: Cluster): Block {
   };
 }
 
-/** Puts all of `behind` after `front`. */
-export function join(front: Block, behind: Block): void {
+/** Appends block `behind` to block `front`. */
+export function joinBlocks(front: Block, behind: Block): void {
   if (behind.f < front.f) {
     front.f = behind.f;
     front.fOp = behind.fOp;

@@ -1,9 +1,9 @@
-/** Something kept per key of a service. Two maps: joining the names at every event costs more. */
+/** A map keyed by (service, key). Nested maps are cheaper than joining the names on every event. */
 import type { Key } from '../model.ts';
 
 export class ByKey<T> {
   private readonly services = new Map<string, Map<Key, T>>();
-  /** The keys asked about last: most runs have one service. */
+  /** Cache of the last service looked up; most runs have only one. */
   private latest: { readonly service: string; readonly keys: Map<Key, T> } | null = null;
 
   get(service: string, key: Key): T | undefined {
@@ -21,7 +21,7 @@ export class ByKey<T> {
     keys.set(key, item);
   }
 
-  /** `copied`: what the clone has of an item. */
+  /** Clones the map, copying each item with `copied`. */
   clone(copied: (item: T) => T): ByKey<T> {
     const copy = new ByKey<T>();
     for (const [service, keys] of this.services) {

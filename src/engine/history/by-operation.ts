@@ -1,7 +1,7 @@
 /**
- * Something kept per operation (or version: the same ids), in tiles of a few clients by a few ordinals.
- * Clients ask at about the same pace, so the latest operations of a whole crowd lie in a few tiles: those stay
- * in the processor's cache, and only those are copied when a clone and its original go separate ways.
+ * A copy-on-write map keyed by operation (or version) id, stored in tiles of a few clients by a few ordinals.
+ * Clients advance at a similar pace, so recent operations share a few tiles, which stay in the CPU cache and are
+ * the only ones copied after a clone.
  */
 import { clientOf, ordinalOf } from '../model.ts';
 import type { ClientId, OperationId } from '../model.ts';
@@ -11,7 +11,7 @@ const ORDINAL_BITS = 4;
 const EMPTY = Array.from({ length: 1 << (CLIENT_BITS + ORDINAL_BITS) }, () => undefined);
 
 interface Tile<T> {
-  /** Who may write it; whoever else takes a copy first. */
+  /** Copy-on-write token of the map that owns this tile. Any other map must copy it before writing. */
   readonly pen: object;
   readonly items: (T | undefined)[];
 }
@@ -20,7 +20,7 @@ const placeOf = (client: number, ordinal: number): number =>
   ((ordinal & ((1 << ORDINAL_BITS) - 1)) << CLIENT_BITS) | (client & ((1 << CLIENT_BITS) - 1));
 
 export class ByOperation<T> {
-  /** By clients (shifted by one: -1 is the initial value's), then by ordinals. */
+  /** Tiles by client (offset by 1, because the initial value's client is -1), then by ordinal. */
   private rows: (Tile<T> | undefined)[][] = [];
   private pen = {};
 
@@ -31,7 +31,7 @@ export class ByOperation<T> {
     return tile?.items[placeOf(client, ordinal)];
   }
 
-  /** All of one client, by ordinal. */
+  /** All items of one client, in ordinal order. */
   ofClient(client: ClientId): T[] {
     const row = this.rows[(client + 1) >> CLIENT_BITS] ?? [];
     const isOwn = (item: T | undefined, place: number): item is T =>

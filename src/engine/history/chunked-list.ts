@@ -1,23 +1,22 @@
 /**
- * An append-mostly list whose clones share what neither has changed since (append-only parts contribute a
- * length). Storage is chunks; a chunk is copied before its first write after a clone, so a record completed
- * in one branch never shows in another.
+ * An append-mostly list with cheap clones. Chunks are shared and copied on the first write after a clone, so a
+ * change in one branch never shows in another.
  */
 const CHUNK_BITS = 8;
 const CHUNK = 1 << CHUNK_BITS;
 
-/** For who only reads it. */
+/** Read-only view of a `ChunkedList`. */
 export type Growing<T> = Pick<ChunkedList<T>, 'length' | 'at' | 'items'>;
 
 export class ChunkedList<T> {
   length = 0;
-  /** What is read and written most: the items from `tailFrom` on, fewer than a chunk. */
+  /** The last, partial chunk: the items from `tailFrom` on. */
   private tail: T[] = [];
   private tailFrom = 0;
   private ownsTail = true;
-  /** The chunks before it, all full. */
+  /** The full chunks before the tail. */
   private readonly full: T[][] = [];
-  /** Whether one of them belongs to this list alone and may be written in place. */
+  /** For each full chunk, true if it is not shared and may be written in place. */
   private readonly owns: boolean[] = [];
   private whole: readonly T[] | null = null;
 
@@ -53,13 +52,13 @@ export class ChunkedList<T> {
     this.full[chunk]![index & (CHUNK - 1)] = item;
   }
 
-  /** All items: the same array until the list changes, and that array never changes. */
+  /** All items as an immutable snapshot, cached until the list changes. */
   get items(): readonly T[] {
     return (this.whole ??= this.toArray());
   }
 
   toArray(): T[] {
-    // Many times faster than flat(): a long run is read whole again and again.
+    // Many times faster than `flat()`, which matters because long runs are read in full repeatedly.
     return ([] as T[]).concat(...this.full, this.tail);
   }
 

@@ -1,7 +1,6 @@
 /**
- * What a checker may see, and nothing more: operations at the client edge in real-time order. One global
- * order: a completion at the same microsecond as an invocation sorts by the order in which the clients
- * recorded them (`index`).
+ * The only input of the checkers: client-side operations in real-time order. Events in the same microsecond are
+ * ordered by `index`, the order in which they were recorded.
  */
 import type {
   ClientId,
@@ -17,13 +16,13 @@ import type {
 } from '../model.ts';
 
 /**
- * One client operation with its interval. Open operations have `outcome: null`. The recorder writes every
- * field, known or not: whoever looks at records meets objects of one shape, which is much faster.
+ * One client operation and its interval; `outcome` is null while it is open. The recorder always writes every
+ * field, so that all records have one object shape, which is much faster.
  */
 export interface OperationRecord {
   readonly id: OperationId;
   readonly client: ClientId;
-  /** Jepsen-style process: changes after an unknown outcome. */
+  /** Jepsen-style process id, which changes after an unknown outcome. */
   readonly process: number;
   readonly service: string;
   readonly op: Operation;
@@ -31,11 +30,11 @@ export interface OperationRecord {
   readonly invokedIndex: number;
   readonly invokedAt: Micros;
   readonly deadline: Micros;
-  /** Site index of the client when it invoked. */
+  /** Index of the client's site at invocation. */
   readonly place: number;
-  /** Made by the user's hand or a scripted act (an `invoke` intervention), not by the workload. */
+  /** True if issued by an `invoke` intervention (the user or a script) instead of the workload. */
   readonly byHand: boolean;
-  /** Replica index (in the service) of the host the request went to first. */
+  /** Index within the service of the replica that the request was first sent to. */
   readonly replica: number;
   readonly outcome: Outcome | null;
   readonly why?: Why | undefined;
@@ -43,12 +42,12 @@ export interface OperationRecord {
   readonly finishedAt: Micros;
   /** Version seen (reads, updates, declined updates). */
   readonly seen?: Value | undefined;
-  /** Data left behind by an acknowledged write or update. */
+  /** The value after an acknowledged write or update. */
   readonly data?: number | undefined;
   readonly reply?: Reply | undefined;
 }
 
-/** An event at the client edge, as the live checkers receive it. Of one shape like the records. */
+/** An invocation or completion as the online checkers receive it. Every field is always written, for speed. */
 export interface HistoryEvent {
   readonly index: number;
   readonly time: Micros;
@@ -56,15 +55,15 @@ export interface HistoryEvent {
   readonly service: string;
   readonly type: 'invoke' | 'ok' | 'fail' | 'info';
   /**
-   * `update` that was declined is recorded on completion as an ok *read* of the version it saw
-   * (that is what it asserts); a declined cas as `fail` with why = mismatch.
+   * On completion, a declined update becomes an ok `read` of the version it saw, and a declined CAS becomes a
+   * `fail` with why = mismatch.
    */
   readonly f: 'read' | 'write' | 'update' | 'cas';
   readonly key: Key;
   readonly operation: OperationId;
-  /** invoke of write/update/cas: the new version. ok read: the version returned. ok update/cas: the new version. */
+  /** The new version for a write, update or CAS; the returned version for an ok read. */
   readonly version?: VersionId | undefined;
-  /** ok update: the version it saw. invoke/ok cas: the expected version. */
+  /** For an ok update, the version it saw. For an invoked or ok CAS, the expected version. */
   readonly seen?: VersionId | undefined;
   readonly why?: Why | undefined;
 }

@@ -1,10 +1,9 @@
 /**
- * Histories as files carry them: ours, Jepsen's, anybody's. Values are plain data, processes are
- * whatever the recorder called them, and the order of events is real time: an event's position is its
- * instant, so there are no ties.
+ * Histories as stored in files, whether from this app, Jepsen or other tools. Values are plain data and process
+ * names are arbitrary. An event's index is its time, so there are no ties.
  */
 
-/** What the recorded system promised to be; each has its sequential specification in `checker/`. */
+/** The data model that a recorded system is checked against; the specifications are in `checker/`. */
 export type RecordedModel =
   | 'register'
   | 'update-register'
@@ -21,24 +20,24 @@ export type RecordedModel =
   | 'bank'
   | 'set'
   | 'counter'
-  /** They promise only that replicas converge, as Maelstrom's sets, broadcast and counters do. */
+  /** These guarantee only convergence, like Maelstrom's sets, broadcast and counters. */
   | 'eventual-set'
   | 'eventual-counter'
-  /** CRDTs and payments of a simulated run: they are no registers, and the live check passes over them too. */
+  /** CRDTs and payments from a simulated run. They are not registers, so the online check skips them too. */
   | 'unchecked'
   /** CRDTs, as earlier releases exported them. */
   | 'merging';
 
-/** One line of a log. */
+/** One event of a recorded history. */
 export interface RecordedEvent {
-  /** At most one operation of a process is open; after `info` its name never returns. */
+  /** A process has at most one open operation, and its name is not reused after an `info`. */
   readonly process: number | string;
-  /** `info`: nobody knows; it may take effect at any later time, or never. */
+  /** `info` means an unknown outcome: the operation may take effect at any later time, or never. */
   readonly type: 'invoke' | 'ok' | 'fail' | 'info';
-  /** read, write, update, cas, get, put, append, acquire, release, txn, transfer, add, ... */
+  /** The operation's name: read, write, update, cas, get, put, append, acquire, release, txn, transfer, add, ... */
   readonly f: string;
   readonly value: unknown;
-  /** Which of several independent objects; null where the history has only one. */
+  /** The independent object that the event concerns; null if the history has only one. */
   readonly key: string | null;
   /** A read made after the system was given time to settle (Jepsen's `:final? true`). */
   readonly isFinal?: true;
@@ -47,46 +46,46 @@ export interface RecordedEvent {
 export interface RecordedHistory {
   readonly id: string;
   readonly model: RecordedModel;
-  /** The state before the first event: a value, or what the model says. */
+  /** The initial state, in the form that the model defines. */
   readonly init: unknown;
   readonly events: readonly RecordedEvent[];
-  /** Of transactions whose invocations were not recorded: positions order only each process's own. */
+  /** Set if invocations were not recorded, so that event indices give only per-process order. */
   readonly isUntimed?: true;
 }
 
 type Table = Readonly<Record<string, unknown>>;
 
-/** A value as a table, if it is one. */
+/** Returns `value` if it is a non-array object, otherwise null. */
 export function tableOf(value: unknown): Table | null {
   return typeof value === 'object' && value !== null && !Array.isArray(value)
     ? (value as Table)
     : null;
 }
 
-/** What there was under a key at first: a table says it of each key, anything else of all. */
+/** The initial value of `key`. An object `init` has a value per key; any other applies to all keys. */
 export function firstUnder(init: unknown, key: string | null): unknown {
   const table = key === null ? null : tableOf(init);
   return table ? (table[key!] ?? null) : init;
 }
 
-/** An operation with its interval, paired from two events. */
+/** An operation, made by pairing its invocation and completion events. */
 export interface RecordedOperation {
-  /** Position among the history's operations, in the order of invocation. */
+  /** Index among the history's operations, in invocation order. */
   readonly index: number;
   readonly process: number | string;
   readonly f: string;
   readonly key: string | null;
-  /** What the invocation carried, and what the completion did (null without one). */
+  /** The values of the invocation and of the completion (null if there is none). */
   readonly asked: unknown;
   readonly answered: unknown;
   /** An operation that never completed is `info`. */
   readonly type: 'ok' | 'fail' | 'info';
-  /** Positions of its two events; `end` is Infinity where nobody knows whether it happened. */
+  /** Indices of the invocation and completion events. `end` is Infinity if the outcome is unknown. */
   readonly call: number;
   readonly end: number;
 }
 
-/** Pairs the events of a history, which must be well-formed: the reader of files has seen to that. */
+/** Pairs invocations with completions. The events must be well-formed, which the file reader ensures. */
 export function operationsOf(events: readonly RecordedEvent[]): RecordedOperation[] {
   const operations: RecordedOperation[] = [];
   const open = new Map<number | string, number>();
@@ -117,7 +116,7 @@ export function operationsOf(events: readonly RecordedEvent[]): RecordedOperatio
   return operations;
 }
 
-/** Events or operations by the object that they are about, each group in the given order. */
+/** Groups events or operations by key, preserving their order. */
 export function byKey<Item extends { readonly key: string | null }>(
   items: readonly Item[],
 ): Map<string | null, Item[]> {

@@ -1,7 +1,6 @@
 /**
- * The history as it grows: one record per operation, replaced by its completed form, and a stream of
- * events to whoever checks live. Events are numbered by one counter at the client edge, so equal
- * timestamps still have one order.
+ * Records a run's history: one record per operation, replaced on completion, and an event stream for the online
+ * checkers. A single counter numbers the events, so equal timestamps still have a total order.
  */
 import { clientOf } from '../model.ts';
 import type { ClientId, Micros, OperationId, Reply } from '../model.ts';
@@ -9,8 +8,8 @@ import { ByOperation } from './by-operation.ts';
 import { ChunkedList } from './chunked-list.ts';
 import type { HistoryEvent, OperationRecord } from './history.ts';
 
-/** What is known of an operation when it is invoked. */
-export type Invocation = Omit<
+/** The fields of an operation record that are known at invocation. */
+export type OperationInvocation = Omit<
   OperationRecord,
   'invokedIndex' | 'outcome' | 'finishedIndex' | 'finishedAt'
 >;
@@ -20,24 +19,24 @@ export type HistoryListener = (event: HistoryEvent, record: OperationRecord) => 
 export class History {
   private operations = new ChunkedList<OperationRecord>();
   private positions = new ByOperation<number>();
-  /** Positions of those made by hand: few. */
-  private byHand: readonly number[] = [];
-  /** Their clients, each once. */
-  private handed: readonly ClientId[] = [];
+  /** Positions of the few operations that interventions issued. */
+  private manualPositions: readonly number[] = [];
+  /** The distinct clients for which interventions have issued operations. */
+  private manualClients: readonly ClientId[] = [];
   private eventCount = 0;
   private readonly listeners: HistoryListener[] = [];
 
-  /** Every operation in the order of invocation. The array is a snapshot and never changes. */
+  /** All operations in invocation order, as an immutable snapshot. */
   get records(): readonly OperationRecord[] {
     return this.operations.items;
   }
 
-  /** Those made by hand, in the order of invocation. */
+  /** The operations that interventions issued, in invocation order. */
   get hands(): readonly OperationRecord[] {
-    return this.byHand.map((position) => this.operations.at(position)!);
+    return this.manualPositions.map((position) => this.operations.at(position)!);
   }
 
-  /** Those of one client, in its order. */
+  /** One client's operations, in invocation order. */
   ofClient(client: ClientId): readonly OperationRecord[] {
     return this.positions.ofClient(client).map((position) => this.operations.at(position)!);
   }
@@ -51,7 +50,7 @@ export class History {
     return this.operations.at(position);
   }
 
-  /** Where `at` finds an operation; undefined when it was never invoked. */
+  /** An operation's index for `at`; undefined if it was never invoked. */
   positionOf(id: OperationId): number | undefined {
     return this.positions.get(id);
   }
@@ -61,47 +60,47 @@ export class History {
     return position === undefined ? undefined : this.operations.at(position);
   }
 
-  /** Events recorded so far: names this moment for `operationAt`. */
+  /** Number of events recorded so far. Pass it to `operationAt` later to refer to this moment. */
   get events(): number {
     return this.eventCount;
   }
 
-  /** An operation as it was when there had been so many events. */
+  /** An operation's record as it was after the first `events` events. */
   operationAt(id: OperationId, events: number): OperationRecord | undefined {
     const record = this.operation(id);
     if (!record || record.invokedIndex >= events) return undefined;
     return record.finishedIndex < events ? record : draft(record, record.invokedIndex);
   }
 
-  get hasHands(): boolean {
-    return this.byHand.length > 0;
+  get hasManualOperations(): boolean {
+    return this.manualPositions.length > 0;
   }
 
-  /** Whether a hand made it. Hands act for few clients: of all others no record is looked up. */
-  isByHand(id: OperationId): boolean {
-    return this.handed.includes(clientOf(id)) && this.operation(id)?.byHand === true;
+  /** True if an intervention issued the operation. Checks the client first, to skip most lookups. */
+  isManual(id: OperationId): boolean {
+    return this.manualClients.includes(clientOf(id)) && this.operation(id)?.byHand === true;
   }
 
-  /** Who hears of each event as it is recorded, in the order of asking. A clone starts with nobody. */
+  /** Adds a listener for every recorded event. Listeners are called in order and are not cloned. */
   listen(listener: HistoryListener): void {
     this.listeners.push(listener);
   }
 
-  invoke(invocation: Invocation): void {
+  invoke(invocation: OperationInvocation): void {
     if (this.positions.get(invocation.id) !== undefined) {
       throw new Error(`operation ${invocation.id} was already invoked`);
     }
     this.positions.set(invocation.id, this.operations.length);
     if (invocation.byHand) {
-      this.byHand = [...this.byHand, this.operations.length];
-      this.handed = [...new Set([...this.handed, invocation.client])];
+      this.manualPositions = [...this.manualPositions, this.operations.length];
+      this.manualClients = [...new Set([...this.manualClients, invocation.client])];
     }
     const record = draft(invocation, this.eventCount++);
     this.operations.push(record);
-    this.tell(invokeEvent, record);
+    this.notify(invokeEvent, record);
   }
 
-  /** Closes an open operation with a reply, or with the client's own `unknown` at its deadline. */
+  /** Completes an open operation with a reply, or with `unknown` at the client's deadline. */
   complete(id: OperationId, at: number, reply: Reply): void {
     const position = this.positions.get(id);
     const open = position === undefined ? undefined : this.operations.at(position);
@@ -117,10 +116,13 @@ export class History {
     record.seen = reply.seen;
     record.data = reply.data;
     this.operations.set(position, record);
-    this.tell(completionEvent, record);
+    this.notify(completionEvent, record);
   }
 
-  private tell(eventOf: (record: OperationRecord) => HistoryEvent, record: OperationRecord): void {
+  private notify(
+    eventOf: (record: OperationRecord) => HistoryEvent,
+    record: OperationRecord,
+  ): void {
     if (this.listeners.length === 0) return;
     const event = eventOf(record);
     for (const listener of this.listeners) listener(event, record);
@@ -130,15 +132,15 @@ export class History {
     const copy = new History();
     copy.operations = this.operations.clone();
     copy.positions = this.positions.clone();
-    copy.byHand = this.byHand;
-    copy.handed = this.handed;
+    copy.manualPositions = this.manualPositions;
+    copy.manualClients = this.manualClients;
     copy.eventCount = this.eventCount;
     return copy;
   }
 }
 
-/** An open record to fill in. Field by field: object spread is many times slower. */
-function draft(from: Invocation, invokedIndex: number): Draft<OperationRecord> {
+/** Creates an open record. Copies field by field, because object spread is many times slower. */
+function draft(from: OperationInvocation, invokedIndex: number): Draft<OperationRecord> {
   return {
     id: from.id,
     client: from.client,
@@ -183,7 +185,7 @@ function eventOf(
   };
 }
 
-/** The event an operation's invocation is to a checker. */
+/** Converts an operation's invocation to a checker event. */
 export function invokeEvent(record: OperationRecord): HistoryEvent {
   const { op } = record;
   const event = eventOf(record, record.invokedIndex, record.invokedAt, 'invoke');
@@ -192,7 +194,7 @@ export function invokeEvent(record: OperationRecord): HistoryEvent {
   return event;
 }
 
-/** The event a completed operation's end is to a checker. */
+/** Converts an operation's completion to a checker event. */
 export function completionEvent(record: OperationRecord): HistoryEvent {
   const { op, outcome } = record;
   const seen = record.seen?.id;
@@ -200,7 +202,7 @@ export function completionEvent(record: OperationRecord): HistoryEvent {
   event.why = record.why;
   if (event.type !== 'ok') return event;
   if (op.f === 'read' || outcome === 'declined') {
-    // "No" asserts the version it was said about: a declined update is a read of what it saw.
+    // A declined update counts as a read of the version it saw.
     event.f = 'read';
     event.version = seen;
     return event;
@@ -216,7 +218,7 @@ function typeOf({ id, op, outcome, seen }: OperationRecord): HistoryEvent['type'
     case 'ok':
       return 'ok';
     case 'declined':
-      // A declined cas, and a "no" about nothing, assert nothing a unique register can use.
+      // A declined CAS, or a refusal without a version, gives the checker no information.
       return op.f === 'cas' || seen === undefined ? 'fail' : 'ok';
     case 'failed':
       return 'fail';
@@ -228,7 +230,7 @@ function typeOf({ id, op, outcome, seen }: OperationRecord): HistoryEvent['type'
   }
 }
 
-/** All events of a history in their order: what a live checker was told, rebuilt from the records. */
+/** Rebuilds from the records the event sequence that the online checkers received. */
 export function eventsOf(records: readonly OperationRecord[]): HistoryEvent[] {
   const events: HistoryEvent[] = [];
   for (const record of records) {

@@ -1,17 +1,17 @@
 /**
- * One replica asks another service, as a client would. Whom it asks depends on the attempt alone, and the
- * weather of a call on the wish it serves, its step and its attempt: not on who calls, nor on what made it ask
- * again, so that each rule meets the same.
+ * Calls from a replica to another service, made as a client would. The target depends only on the attempt number.
+ * Random delays and losses depend only on the parent operation, step and attempt, not on the caller or the reason
+ * for a retry, so every mode sees the same network behaviour.
  */
-import { STEPS, ordinalOf, wishOf } from '../model.ts';
+import { STEPS, ordinalOf, parentOperation } from '../model.ts';
 import type { Request } from '../model.ts';
-import { attemptCause, hashText, mix } from './draws.ts';
-import { requestTo } from './letters.ts';
+import { attemptCause, hashText, mixHash } from './random.ts';
+import { requestTo } from './envelopes.ts';
 import type { Replica } from './replica.ts';
 import type { Slot } from './ports.ts';
 import type { Transit } from './transit.ts';
 
-/** `attempt`: from 0. */
+/** Builds the message for one attempt of a call. `attempt` counts from 0. */
 export type Calls = (
   from: Replica,
   service: string,
@@ -23,15 +23,15 @@ export type CallsFor = (all: readonly Replica[]) => Calls;
 
 const CALL = hashText('call');
 
-/** `copiesFrom`: the copies of a service in the order in which a replica asks them. */
+/** `replicasFrom` lists a service's replicas in the order in which the caller tries them. */
 export const callsBy =
-  (copiesFrom: (from: Slot, service: string) => readonly Slot[]): CallsFor =>
+  (replicasFrom: (from: Slot, service: string) => readonly Slot[]): CallsFor =>
   (all) =>
   (from, service, request, attempt, era) => {
-    const copies = copiesFrom(from.slot, service);
-    const to = all[copies[attempt % copies.length]!]!;
-    const wish = wishOf(request.id);
-    const index = mix(mix(mix(CALL, ordinalOf(request.id) % STEPS), era), attempt);
-    const reason = { cause: attemptCause(wish, 0), depth: 0, index };
+    const replicas = replicasFrom(from.slot, service);
+    const to = all[replicas[attempt % replicas.length]!]!;
+    const parent = parentOperation(request.id);
+    const index = mixHash(mixHash(mixHash(CALL, ordinalOf(request.id) % STEPS), era), attempt);
+    const reason = { cause: attemptCause(parent, 0), depth: 0, index };
     return requestTo(to, from.slot, request, reason, from.gate);
   };

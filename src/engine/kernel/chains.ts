@@ -1,52 +1,51 @@
 /**
- * Why a message was sent. The kernel hands the cause of each input on to its effects, since the weather is
- * drawn by it; the same numbers tell which step made a message leave and what started the chain. Nothing is
- * kept for it while nobody asks.
+ * Causal chains of messages. The kernel passes each input's cause on to its effects in order to key random draws;
+ * the same numbers identify the step that sent a message and the start of its chain, with no extra storage.
  */
 import type { OperationId } from '../model.ts';
-import { hashText, mix } from './draws.ts';
+import { hashText, mixHash } from './random.ts';
 import type { Endpoint, Flight, Slot } from './ports.ts';
 import type { Transit } from './transit.ts';
 
-/** A step by its place in its chain; no other step of a run has the same name. */
+/** Names a step by its position in its causal chain. The name is unique within a run. */
 const nameOfStep = (at: Endpoint, cause: number, depth: number, index: number): string =>
   `${at} ${cause} ${depth} ${index}`;
 
-/** The step that made this message leave. */
+/** The name of the step that sent this message. */
 export function madeBy(flight: Flight): string {
-  // The kernel makes no other flights.
+  // Every `Flight` that the kernel creates is a `Transit`.
   const { from, reason } = flight as Transit;
   const { cause, depth, index } = reason;
   return nameOfStep(from, cause, depth, index);
 }
 
-/** The step that follows where this message ends: it is taken in there, or refused. */
+/** The name of the step that handles this message's delivery or rejection. */
 export function followedBy(flight: Flight): string {
   const { from, to, cause, depth, index, classIndex, fate } = flight as Transit;
-  const own = fate === 'died' ? index : mix(mix(index, from), classIndex);
+  const own = fate === 'died' ? index : mixHash(mixHash(index, from), classIndex);
   return nameOfStep(to, cause, depth + 1, own);
 }
 
-/** What started a chain: an attempt of a client's operation, or a timer that ran out at a replica. */
-export type Beginning =
+/** The start of a causal chain: an attempt of a client operation, a timer firing or a replica booting. */
+export type ChainOrigin =
   | { readonly kind: 'attempt'; readonly id: OperationId; readonly attempt: number }
   | { readonly kind: 'timer'; readonly slot: Slot; readonly timer: string }
   | { readonly kind: 'boot'; readonly slot: Slot };
 
 const BOOT = 'boot';
 
-/** Reads it from a message's cause; `timers` are the names it may be, at `slots` replicas. */
+/** Decodes a message's `cause`, trying each name in `timers` at each of `slots` replicas. */
 export function beginningOf(
   cause: number,
   timers: readonly string[],
   slots: number,
-): Beginning | null {
+): ChainOrigin | null {
   if (cause >= 0) return { kind: 'attempt', id: Math.floor(cause / 128), attempt: cause % 128 };
   const named = Math.floor((-1 - cause) / 2 ** 20);
   for (const timer of [BOOT, ...timers]) {
     const hash = hashText(timer);
     for (let slot = 0; slot < slots; slot++) {
-      if (mix(hash, slot) >>> 0 !== named) continue;
+      if (mixHash(hash, slot) >>> 0 !== named) continue;
       return timer === BOOT ? { kind: 'boot', slot } : { kind: 'timer', slot, timer };
     }
   }

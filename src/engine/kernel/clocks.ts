@@ -1,4 +1,4 @@
-/** The clocks of hosts: skewed, and fast or slow. */
+/** Host clocks, with skew and drift. */
 import { unboxed } from '../model.ts';
 import type { Micros } from '../model.ts';
 import type { Core } from './core.ts';
@@ -12,7 +12,7 @@ type Owner = Pick<Replica, 'host' | 'clockOffset'>;
 export class Clocks {
   private readonly core: Core;
   private readonly hosts: readonly HostSpec[];
-  /** No clock drifts or was set otherwise at the start: nothing need be looked up. */
+  /** Fast path: true if no host starts with a clock offset or drift. */
   private readonly exact: boolean;
 
   constructor(core: Core, hosts: readonly HostSpec[]) {
@@ -21,25 +21,25 @@ export class Clocks {
     this.exact = hosts.every(({ clockOffset, clockDrift }) => !clockOffset && !clockDrift);
   }
 
-  /** The replica's own clock: what it stamps with. */
+  /** The replica's wall clock, used for timestamps. */
   shown(replica: Owner): Micros {
     const gained = this.exact ? 0 : this.gained(replica);
     return unboxed(this.core.now + replica.clockOffset + gained);
   }
 
-  /** A clock that no skew makes jump: what it measures time-outs with. */
+  /** The replica's monotonic clock, used for timeouts. It drifts, but skew changes do not affect it. */
   steady(replica: Owner): Micros {
     if (this.exact) return this.core.now;
     return unboxed(this.core.now + this.hosts[replica.host]!.clockOffset + this.gained(replica));
   }
 
-  /** What a clock that runs fast or slow has gained since time 0. */
+  /** Drift accumulated since time 0; negative for a slow clock. */
   private gained({ host }: Owner): Micros {
     const { clockDrift = 0 } = this.hosts[host]!;
     return clockDrift === 0 ? 0 : Math.round((this.core.now * clockDrift) / SECOND);
   }
 
-  /** How long it truly takes until a replica's clock has counted `span`. */
+  /** The simulated time that passes while the replica's clock advances by `span`. */
   trueSpan({ host }: Owner, span: Micros): Micros {
     if (this.exact) return span;
     const { clockDrift = 0 } = this.hosts[host]!;

@@ -1,14 +1,14 @@
-/** What all parts of the kernel share: the clock, the queue, the weather, the trace, the observers. */
+/** State shared by all parts of the kernel: time, event queue, random draws, trace and observers. */
 import type { Input, Micros, OperationId, ProtocolTypes, Reply, Request } from '../model.ts';
-import { audienceOf } from './audience.ts';
-import type { Audience } from './audience.ts';
-import type { Draws } from './draws.ts';
+import { observersByHook } from './observers.ts';
+import type { ObserversByHook } from './observers.ts';
+import type { KeyedRandom } from './random.ts';
 import { EventQueue } from './event-queue.ts';
 import type { Flight, Observer, Slot } from './ports.ts';
 import type { Trace } from './trace.ts';
 import type { Transit } from './transit.ts';
 
-/** Queued events: the kind in the low bits, above them the index of what the event names. */
+/** Event kinds. A queued event holds its kind in the low bits and its subject's index above them. */
 export const EVENT = {
   transit: 0,
   timer: 1,
@@ -20,23 +20,23 @@ export const EVENT = {
 } as const;
 const KIND_BITS = 3;
 
-export const kindOf = (value: number): number => value & ((1 << KIND_BITS) - 1);
-export const namedBy = (value: number): number => value >> KIND_BITS;
+export const eventKindOf = (value: number): number => value & ((1 << KIND_BITS) - 1);
+export const eventIndexOf = (value: number): number => value >> KIND_BITS;
 
 export class Core {
-  readonly draws: Draws;
+  readonly draws: KeyedRandom;
   readonly observers: readonly Observer[];
-  readonly audience: Audience;
+  readonly subscribers: ObserversByHook;
   readonly queue: EventQueue;
   readonly trace: Trace;
   now: Micros = 0;
-  /** Events and interventions processed. */
+  /** Number of events and interventions processed. */
   processed = 0;
 
-  constructor(draws: Draws, observers: readonly Observer[], trace: Trace, original?: Core) {
+  constructor(draws: KeyedRandom, observers: readonly Observer[], trace: Trace, original?: Core) {
     this.draws = draws;
     this.observers = observers;
-    this.audience = audienceOf(observers);
+    this.subscribers = observersByHook(observers);
     this.queue = original?.queue.clone() ?? new EventQueue();
     this.trace = trace;
     if (!original) return;
@@ -48,47 +48,47 @@ export class Core {
     this.queue.push(at, (named << KIND_BITS) | kind);
   }
 
-  /** Counts an event and opens its line in the trace. */
+  /** Counts an event and starts its trace entry. */
   traced(kind: number, entity: number): void {
     this.processed++;
     this.trace.event(this.now, kind, entity);
   }
 
-  /** The same for a message that ends. */
+  /** Counts and traces the delivery or loss of a message. */
   ended(kind: number, transit: Transit, numbers: readonly number[] | null): void {
     this.processed++;
     this.trace.message(this.now, kind, transit, numbers);
   }
 
-  // What nearly every event tells. By index: the code of a `for of` is too long to be inlined.
+  // Hot path: these notifiers use index loops, because `for...of` compiles to too much code to inline.
 
   sent(flight: Flight): void {
-    const { sent } = this.audience;
+    const { sent } = this.subscribers;
     for (let i = 0; i < sent.length; i++) sent[i]!.sent(flight);
   }
 
   delivered(flight: Flight): void {
-    const { delivered } = this.audience;
+    const { delivered } = this.subscribers;
     for (let i = 0; i < delivered.length; i++) delivered[i]!.delivered(flight);
   }
 
   invoked(slot: Slot, request: Request): void {
-    const { invoked } = this.audience;
+    const { invoked } = this.subscribers;
     for (let i = 0; i < invoked.length; i++) invoked[i]!.invoked(this.now, slot, request);
   }
 
   stepped(slot: Slot, input: Input<ProtocolTypes>): void {
-    const { stepped } = this.audience;
+    const { stepped } = this.subscribers;
     for (let i = 0; i < stepped.length; i++) stepped[i]!.stepped(this.now, slot, input);
   }
 
   noted(slot: Slot, note: { readonly kind: string }): void {
-    const { noted } = this.audience;
+    const { noted } = this.subscribers;
     for (let i = 0; i < noted.length; i++) noted[i]!.noted(this.now, slot, note);
   }
 
   responded(slot: Slot, id: OperationId, reply: Reply): void {
-    const { responded } = this.audience;
+    const { responded } = this.subscribers;
     for (let i = 0; i < responded.length; i++) responded[i]!.responded(this.now, slot, id, reply);
   }
 

@@ -1,13 +1,13 @@
-/** Latency models: a whole number of microseconds from one uniform draw. */
+/** Latency distributions: each maps one uniform draw to whole microseconds. */
 import type { Micros } from '../model.ts';
-import { between } from './draws.ts';
+import { uniformInteger } from './random.ts';
 import { ln, power } from './exact-math.ts';
 
-/** The structural twin of a scenario's latency. */
+/** A latency distribution, structurally identical to a scenario's latency type. */
 export type Delay =
   | { readonly kind: 'constant'; readonly micros: Micros }
   | { readonly kind: 'uniform'; readonly min: Micros; readonly max: Micros }
-  /** `min` plus an exponential of mean `mean`. */
+  /** `min` plus an exponentially distributed delay with mean `mean`. */
   | { readonly kind: 'exponential'; readonly mean: Micros; readonly min?: Micros }
   /** P(delay > x) = (scale / x)^alpha for x >= scale. */
   | { readonly kind: 'pareto'; readonly scale: Micros; readonly alpha: number }
@@ -16,16 +16,18 @@ export type Delay =
       readonly parts: readonly { readonly weight: number; readonly of: Delay }[];
     };
 
-/** Heavy tails end here: one hour is as good as never. */
+/** Heavy-tailed samples are capped at one hour, which is effectively forever. */
 const DELAY_MAX: Micros = 3_600_000_000;
 const whole = (micros: number): Micros => Math.min(Math.round(micros), DELAY_MAX);
 
-/** The delay that a uniform draw in [0, 1) stands for; greater draws, greater delays (per part). */
+/** Maps a uniform draw in [0, 1) to a delay. Monotonic in `draw` (within each part of a mixture). */
 export function sample(delay: Delay, draw: number): Micros {
-  return delay.kind === 'uniform' ? between(delay.min, delay.max, draw) : sampleOther(delay, draw);
+  return delay.kind === 'uniform'
+    ? uniformInteger(delay.min, delay.max, draw)
+    : sampleOther(delay, draw);
 }
 
-/** Apart, so that the usual one is small enough to be inlined. */
+/** Split from `sample` to keep the common uniform case small enough to inline. */
 function sampleOther(delay: Exclude<Delay, { kind: 'uniform' }>, draw: number): Micros {
   switch (delay.kind) {
     case 'constant':
@@ -39,7 +41,7 @@ function sampleOther(delay: Exclude<Delay, { kind: 'uniform' }>, draw: number): 
   return sampleMixture(delay.parts, draw);
 }
 
-/** The draw picks the part; where it fell within the part's share is again uniform. */
+/** The draw selects a part, and its position within that part's weight is reused as a uniform draw. */
 function sampleMixture(
   parts: readonly { readonly weight: number; readonly of: Delay }[],
   draw: number,
@@ -49,13 +51,13 @@ function sampleMixture(
     if (left < weight) return sample(of, left / weight);
     left -= weight;
   }
-  // Rounding may leave the draw a hair beyond the last part.
+  // Rounding can leave the draw just past the last part.
   const last = parts.at(-1);
   if (!last) throw new Error('a mixture has no parts');
   return sample(last.of, 1 - 2 ** -32);
 }
 
-/** What routing tables take a delay for: its mean, or its median where the tail has no mean. */
+/** The delay used for routing: the mean, or the median if the mean is infinite. */
 export function expected(delay: Delay): Micros {
   switch (delay.kind) {
     case 'constant':

@@ -1,14 +1,13 @@
 /**
- * The disk of a host: group commit. One sync runs at a time and covers what its replicas had
- * appended when it began; what comes meanwhile waits for the next.
- * Records that nobody waits for (a periodic commit log) ask for a sync of their own only after their
- * replica's interval. Simplified: a sync that begins earlier for another reason takes them along.
+ * A host's disk, with group commit. One sync runs at a time and covers everything appended before it began.
+ * Records that nothing waits for (a periodic commit log) request a sync only after their replica's interval.
+ * Simplification: an earlier sync for another reason includes them too.
  */
 import type { Micros } from '../model.ts';
 import { sample } from './delay.ts';
 import type { Delay } from './delay.ts';
-import { purpose } from './draws.ts';
-import type { Draws } from './draws.ts';
+import { purpose } from './random.ts';
+import type { KeyedRandom } from './random.ts';
 import type { Replica } from './replica.ts';
 
 const DISK = purpose('disk');
@@ -17,12 +16,12 @@ export class Disk {
   private readonly host: number;
   private readonly delay: Delay | null;
   private readonly instant: boolean;
-  /** When the running sync ends; Infinity = idle. */
+  /** End time of the running sync; Infinity if idle. */
   private endsAt: Micros = Infinity;
   private syncs = 0;
-  /** Added to every sync that begins (a slow disk), in micros. */
+  /** Extra microseconds added to each new sync, to simulate a slow disk. */
   extra: Micros = 0;
-  /** What the running sync covers, by replica of the host. */
+  /** Number of records that the running sync covers, for each replica on the host. */
   private covered: number[] = [];
 
   constructor(host: number, delay: Delay | null) {
@@ -31,14 +30,14 @@ export class Disk {
     this.instant = delay === null || (delay.kind === 'constant' && delay.micros === 0);
   }
 
-  /** What is appended now is synced before the step that appends it is over. */
+  /** True if an append made now is durable before the current step ends. */
   get takesNoTime(): boolean {
     return this.instant && this.extra === 0 && this.endsAt === Infinity;
   }
 
-  /** Replicas of this host may have appended records. Returns when a sync begun now will end; Infinity = none. */
-  begin(now: Micros, replicas: readonly Replica[], draws: Draws): Micros {
-    // A disk that is no longer slow still ends the slow sync that runs.
+  /** Starts a sync if one is needed. Returns its end time, or Infinity if none was started. */
+  begin(now: Micros, replicas: readonly Replica[], draws: KeyedRandom): Micros {
+    // A running slow sync must finish even if the disk is no longer slow.
     if (this.endsAt < Infinity) return Infinity;
     if (this.takesNoTime) {
       for (const replica of replicas) replica.sync(replica.appended);
@@ -50,7 +49,7 @@ export class Disk {
     return this.endsAt;
   }
 
-  /** An event announced the end of a sync. False when a crash has made it void. */
+  /** Completes the sync due at `now`. Returns false if a crash has cancelled it. */
   end(now: Micros, replicas: readonly Replica[]): boolean {
     if (this.endsAt !== now) return false;
     this.endsAt = Infinity;
@@ -58,7 +57,7 @@ export class Disk {
     return true;
   }
 
-  private duration(draws: Draws): Micros {
+  private duration(draws: KeyedRandom): Micros {
     if (this.delay === null) return 0;
     return sample(this.delay, draws.uniform(DISK, this.host, 0, 0, 0, this.syncs++, 0));
   }

@@ -1,6 +1,6 @@
 /**
- * Records the effects of one step. Timers act and records are appended at once; messages, answers
- * and notes leave when the step has returned, so that observers never see a replica mid-step.
+ * Collects the effects of one replica step. Timers and log appends apply at once; messages, replies and notes are
+ * released after the step returns, so observers never see a replica mid-step.
  */
 import type {
   MessageClass,
@@ -13,37 +13,37 @@ import type {
   Request,
 } from '../model.ts';
 import type { Calls } from './calls.ts';
-import { answerTo, messageTo } from './letters.ts';
+import { answerTo, messageTo } from './envelopes.ts';
 import type { Replica } from './replica.ts';
 import { Transit } from './transit.ts';
 import type { Reason } from './transit.ts';
 
 export type Note = ProtocolTypes['Note'];
 
-/** What a step needs of the replica's host while it runs. */
+/** The host services that a replica uses during a step. */
 export interface HostPort {
   arm(replica: Replica, name: string, min: Micros, max: Micros, reason: Reason): void;
   cancel(replica: Replica, name: string): void;
-  /** Whether its disk takes no time now. */
+  /** True if the replica's disk currently syncs instantly. */
   syncsAtOnce(replica: Replica): boolean;
 }
 
-/** Tells the messages of a step that goes on after a sync from those that left before. */
+/** Ordinal offset that distinguishes messages sent after a disk sync from those sent before it. */
 const AFTER_SYNC = 2 ** 16;
 
 export class Effects implements Out<ProtocolTypes> {
-  /** The effects of the step are the first `count`; the rest are of earlier steps. */
+  /** Reused buffer: only the first `count` items belong to the current step. */
   readonly list: (Transit | Note)[] = [];
   count = 0;
   private readonly host: HostPort;
-  /** Absent: no service can ask another. */
+  /** Undefined if this engine build does not support calls between services. */
   private readonly calls: Calls | undefined;
-  /** Whether anybody wants to hear what replicas note. */
+  /** True if any observer listens for protocol notes. */
   private readonly noted: boolean;
   private replica: Replica | null = null;
   private reason: Reason = { cause: 0, depth: 0, index: 0 };
   private firstOrdinal = 0;
-  /** A bit for each slot, modulo 16, to which this step has sent something. */
+  /** Bit mask of the slots (modulo 16) that this step has sent to. */
   private written = 0;
 
   constructor(host: HostPort, noted: boolean, calls: Calls | undefined) {
@@ -52,20 +52,20 @@ export class Effects implements Out<ProtocolTypes> {
     this.noted = noted;
   }
 
-  /** From now on records for this replica. `goesOn`: a step with this reason waited for the disk. */
-  begin(replica: Replica, reason: Reason, goesOn: boolean): void {
+  /** Starts collecting for a step of `replica`. `afterSync` means it continues a step that waited for the disk. */
+  begin(replica: Replica, reason: Reason, afterSync: boolean): void {
     this.count = 0;
     this.written = 0;
     this.replica = replica;
     this.reason = reason;
-    this.firstOrdinal = goesOn ? AFTER_SYNC : 0;
+    this.firstOrdinal = afterSync ? AFTER_SYNC : 0;
   }
 
   send(to: ReplicaId, message: ProtocolTypes['Message']): void {
     const replica = this.stepping();
     const messageClass = replica.protocol.messageClass(message);
     const slot = replica.slotOf(to);
-    const ordinal = this.mark(slot) ? this.alike(slot, messageClass) : this.firstOrdinal;
+    const ordinal = this.mark(slot) ? this.nextOrdinal(slot, messageClass) : this.firstOrdinal;
     this.list[this.count++] = messageTo(to, replica, message, messageClass, this.reason, ordinal);
   }
 
@@ -109,15 +109,15 @@ export class Effects implements Out<ProtocolTypes> {
     this.list[this.count++] = transit;
   }
 
-  /** Something goes to this slot. False: nothing did before in this step. */
+  /** Marks `slot` as sent to. Returns false if this is certainly the step's first message to it. */
   private mark(slot: number): boolean {
     const before = this.written;
     this.written |= 1 << (slot & 15);
     return this.written === before;
   }
 
-  /** Messages of this step so far to the same replica with the same class. */
-  private alike(to: number, messageClass: MessageClass): number {
+  /** The ordinal of the next message, counting this step's messages with the same target and class. */
+  private nextOrdinal(to: number, messageClass: MessageClass): number {
     let count = this.firstOrdinal;
     for (let i = 0; i < this.count; i++) {
       const effect = this.list[i]!;

@@ -1,35 +1,34 @@
 /**
- * The queue of future events, totally ordered by (time, order of pushing). A 4-ary heap over typed
- * arrays, keyed by one double: microseconds since `base` times 2^20, plus a sequence number. What
- * does not fit that key is kept apart, so that the order never wraps: the sequence is renumbered
- * when it is used up, and events beyond 2^33 us (2.4 h) from `base` wait in `far`.
+ * Priority queue of events, ordered by (time, insertion order). A 4-ary heap over typed arrays, keyed by one
+ * double: microseconds since `base` times 2^20, plus a sequence number. To keep the key from overflowing, sequence
+ * numbers are reassigned when used up, and events more than 2^33 us (2.4 h) after `base` wait in `far`.
  */
 import type { Micros } from '../model.ts';
 
 const SEQUENCES = 2 ** 20;
 const SEQUENCE = 1 / SEQUENCES;
 const HORIZON: Micros = 2 ** 33;
-/** The root's index: it aligns the four children of every parent on a multiple of four. */
+/** The root's index, chosen so that each group of four children starts at a multiple of four. */
 const ROOT = 3;
 
 export class EventQueue {
-  // Places past the last event hold Infinity, so that a parent can always compare four children.
+  // Slots past the last event hold Infinity, so that a parent can always compare four children.
   private keys = new Float64Array(64).fill(Infinity);
   private values = new Int32Array(64);
   /** One past the last event's index. */
   private end = ROOT;
-  /** The root has been popped; the next push takes its place, which spares moving the last event. */
+  /** True if the root was popped. The next push fills the hole, which saves moving the last event. */
   private vacant = false;
   private base: Micros = 0;
   private sequence = 0;
-  /** Events at or after base + HORIZON, in order of pushing. */
+  /** Events at or after base + HORIZON, in insertion order. */
   private far: { readonly time: Micros; readonly value: number }[] = [];
 
   get size(): number {
     return this.end - ROOT - (this.vacant ? 1 : 0) + this.far.length;
   }
 
-  /** Adds an event. `time` must not lie before the last event popped; `value` is any 32-bit integer. */
+  /** Adds an event. `time` must not be before the last popped event; `value` is any 32-bit integer. */
   push(time: Micros, value: number): void {
     const ahead = time - this.base;
     if (ahead >= HORIZON) {
@@ -53,7 +52,7 @@ export class EventQueue {
     return this.far.length === 0 ? Infinity : this.nearestFar();
   }
 
-  /** Takes the next event's value. Throws RangeError when there is none. */
+  /** Removes the next event and returns its value. Throws RangeError if the queue is empty. */
   pop(): number {
     if (this.vacant) this.fill();
     if (this.end === ROOT) this.advance();
@@ -73,7 +72,7 @@ export class EventQueue {
     return copy;
   }
 
-  /** Closes the gap at the root with the last event. */
+  /** Fills the hole at the root with the last event. */
   private fill(): void {
     this.vacant = false;
     const last = --this.end;
@@ -82,13 +81,13 @@ export class EventQueue {
     if (last > ROOT) this.sink(key, this.values[last]!);
   }
 
-  /** Moves the gap at the root down to where the event belongs. */
+  /** Sifts the event down from the hole at the root. */
   private sink(key: number, value: number): void {
     const { keys, values, end } = this;
     let hole = ROOT;
     let child = ROOT + 1;
     while (child < end) {
-      // Arithmetic on comparisons: the outcome of a heap's comparisons defies branch prediction.
+      // Branchless minimum: heap comparisons defeat branch prediction.
       const left = child + +(keys[child + 1]! < keys[child]!);
       const right = child + 2 + +(keys[child + 3]! < keys[child + 2]!);
       const least = left + (right - left) * +(keys[right]! < keys[left]!);
@@ -103,7 +102,7 @@ export class EventQueue {
     values[hole] = value;
   }
 
-  /** Adds a place at the end and moves it up to where the event belongs. */
+  /** Appends the event and sifts it up. */
   private rise(key: number, value: number): void {
     if (this.end + 4 > this.keys.length) this.grow();
     const { keys, values } = this;
@@ -135,18 +134,18 @@ export class EventQueue {
     return least;
   }
 
-  /** The heap is empty: starts it again at the nearest far event. */
+  /** Refills the empty heap from `far`, moving `base` to the earliest far event. */
   private advance(): void {
     if (this.far.length === 0) throw new RangeError('the event queue is empty');
     this.base = this.nearestFar();
     this.sequence = 0;
     const waiting = this.far;
     this.far = [];
-    // In order of pushing, so that equal times keep it.
+    // Push in insertion order, so that ties keep their order.
     for (const { time, value } of waiting) this.push(time, value);
   }
 
-  /** Gives the events pending at one microsecond the sequence numbers 0, 1, ... in their order. */
+  /** Reassigns sequence numbers 0, 1, ... within each microsecond, preserving the order. */
   private renumber(): void {
     if (this.vacant) this.fill();
     const count = this.end - ROOT;
@@ -162,7 +161,7 @@ export class EventQueue {
     for (let i = 0; i < count; i++) {
       rank = i > 0 && ticks[i] === ticks[i - 1] ? rank + 1 : 0;
       if (rank + 1 >= SEQUENCES) throw new RangeError('too many events at one microsecond');
-      // An ascending array is a heap.
+      // A sorted array is a valid heap.
       this.keys[ROOT + i] = ticks[i]! * SEQUENCES + rank;
       this.values[ROOT + i] = order[i]!;
       this.sequence = Math.max(this.sequence, rank + 1);

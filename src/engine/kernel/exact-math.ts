@@ -1,14 +1,13 @@
 /**
- * ln, exp and power from + - * / alone, which every engine rounds alike; Math.log and its kin are
- * left to the implementation by ECMAScript and differ between browsers. Relative error below 1e-15
- * for ln and exp.
+ * Deterministic ln, exp and power using only + - * /, which all engines round alike. Math.log and similar
+ * functions are implementation-defined and differ between browsers. Relative error is below 1e-15 for ln and exp.
  */
 
 // ln 2 in two parts: the first has 21 trailing zero bits, so that its product with an exponent is exact.
 const LN2_HIGH = 0.6931471803691238;
 const LN2_LOW = 1.9082149292705877e-10;
 
-/** x times 2^n, exactly (but for underflow and overflow). */
+/** x times 2^n, exact except for underflow and overflow. */
 function scale(x: number, n: number): number {
   let [result, left] = [x, n];
   for (; left >= 512; left -= 512) result *= 2 ** 512;
@@ -36,14 +35,13 @@ export function ln(x: number): number {
   return exponent * LN2_HIGH + (2 * s + (2 * s * sum + exponent * LN2_LOW));
 }
 
-/** e to the power x. */
 export function exp(x: number): number {
   if (Number.isNaN(x)) return NaN;
   if (x > 709.782712893384) return Infinity;
   if (x < -745.2) return 0;
   const n = Math.round(x / (LN2_HIGH + LN2_LOW));
   const r = x - n * LN2_HIGH - n * LN2_LOW;
-  // Taylor, innermost term first; |r| < 0.35.
+  // Taylor series in Horner form; |r| < 0.35.
   let sum = 1;
   for (let k = 16; k >= 1; k--) sum = 1 + (sum * r) / k;
   return scale(sum, n);

@@ -1,17 +1,17 @@
-/** The messages on their way, in recycled places, and those that died of late. */
+/** Holds the messages in flight, in reusable slots, and those recently lost. */
 import type { Micros } from '../model.ts';
 import type { Flight } from './ports.ts';
 import type { Transit } from './transit.ts';
 
-/** Deaths older than this are forgotten (the map shows them for a moment only). */
+/** How long lost messages are remembered; the map shows them only briefly. */
 const DEATHS_STAY: Micros = 2_000_000;
 const DEATHS_IN_A_ROW = 256;
 
 export class InFlight {
-  /** Dead or delivered messages stay until their last queued event has rung. */
+  /** A lost or delivered message keeps its slot until its last queued event has fired. */
   places: (Transit | undefined)[] = [];
   private free: number[] = [];
-  /** The latest deaths, and before them full rows: nobody writes to those, so clones share them. */
+  /** The most recently lost messages. Older ones are in `rows`, which are immutable and shared by clones. */
   private deaths: Transit[] = [];
   private rows: readonly (readonly Transit[])[] = [];
 
@@ -34,13 +34,13 @@ export class InFlight {
     this.deaths = [];
   }
 
-  /** What flies or waits now and what died within the last `recent` micros, in order of sending. */
+  /** Messages in flight, waiting, or lost within the last `recent` microseconds, in send order. */
   list(now: Micros, recent: Micros, waiting: readonly Transit[]): readonly Flight[] {
     const flights: Transit[] = [...waiting];
     for (const transit of this.places) if (transit?.fate === 'flying') flights.push(transit);
     const since = now - recent;
     for (const row of [...this.rows, this.deaths]) {
-      // Deaths stand in order of time: of most rows, none is recent.
+      // Rows are in time order, so skip a row whose last loss is too old.
       if ((row.at(-1)?.death!.at ?? -Infinity) < since) continue;
       for (const transit of row) if (transit.death!.at >= since) flights.push(transit);
     }

@@ -1,69 +1,72 @@
 /**
- * What hands do to single messages. Nothing here is looked at while no hand has touched one, and a page that
- * begins with plain Raft carries none of it.
+ * Interventions on single messages. Costs nothing until used, and is left out of the plain Raft bundle.
+ * - drop: the message is lost where it is and, unlike a random loss, is not retransmitted
+ * - hold: it waits at its receiver while later messages on the connection overtake it
+ * - double: it is sent again with independent random draws and arrives twice
+ * - answer: the user replies to a request (manual-reply.ts)
  *
- *   drop      dies where it is; unlike what the weather takes, nobody sends it again
- *   hold      goes on to its receiver and waits there; others of its connection overtake it
- *   double    leaves its sender once more, with weather of its own, and arrives twice
- *   answer    a request is answered by a person: stand-in.ts
- *
- * Some messages must not take effect twice: an answer, and what copies pass on for a client, since a refusal
- * of it is final. Their connections see to it: of two that are the same the first to come is let in.
+ * Replies, and requests relayed for a client (whose refusal is final), must not take effect twice, so only the
+ * first of their duplicates is delivered.
  */
 import type { Micros } from '../model.ts';
 import type { Core } from './core.ts';
-import { mix } from './draws.ts';
-import type { Gate } from './gate.ts';
-import { isRelayed } from './letters.ts';
-import type { Mail } from './mail.ts';
+import { mixHash } from './random.ts';
+import type { DeliveryFilter } from './delivery-filter.ts';
+import { isRelayed } from './envelopes.ts';
+import type { Transport } from './transport.ts';
 import type { ClientPort, Flight } from './ports.ts';
 import type { Replica } from './replica.ts';
-import type { AnswerAct, MessageAct } from './spec.ts';
-import { StandIn } from './stand-in.ts';
+import type { ResolvedAnswerIntervention, ResolvedMessageIntervention } from './spec.ts';
+import { ManualReply } from './manual-reply.ts';
 import { TRACED } from './trace.ts';
 import { deathOn, Transit } from './transit.ts';
 
-/** What the kernel does for it. */
+/** The parts of the kernel that message interception uses. */
 export interface InterceptionPort {
   readonly core: Core;
-  readonly mail: Mail;
-  readonly gate: Gate;
+  readonly mail: Transport;
+  readonly gate: DeliveryFilter;
   readonly clients: ClientPort;
-  /** By slot. */
+  /** Indexed by slot. */
   readonly replicas: readonly Replica[];
-  /** A message that was held is at its receiver's door. */
+  /** Delivers a previously held message to its receiver. */
   arrive(transit: Transit): void;
-  /** At a later moment. */
-  plan(act: MessageAct): void;
+  /** Schedules an intervention for a later time. */
+  plan(act: ResolvedMessageIntervention): void;
 }
 
 export type InterceptionFor = (port: InterceptionPort) => Interception;
 
-/** Numbers of the deeds in the trace: only ever append. */
-const DEEDS: readonly MessageAct['deed'][] = ['drop', 'double', 'hold', 'release'];
-/** Tells the weather of what was sent twice from that of the first. */
-const TWICE = 0x51;
+/** An action's index is written to the trace, so only append to this list. */
+const MESSAGE_ACTIONS: readonly ResolvedMessageIntervention['deed'][] = [
+  'drop',
+  'double',
+  'hold',
+  'release',
+];
+/** Salt that gives a duplicate different random draws from the original. */
+const DUPLICATE_SALT = 0x51;
 
 export class Interception {
   private readonly port: InterceptionPort;
-  private readonly standIn: StandIn;
-  /** By number of a message that is held, or will be once it has come: until when. */
+  private readonly manualReply: ManualReply;
+  /** Release time, by id, of each message that is held or will be held on arrival. */
   private stopped: ReadonlyMap<number, Micros>;
-  /** Those of them that have come. */
+  /** Held messages that have arrived. */
   private held: readonly Transit[];
-  /** Acts whose message has yet to come. */
-  private awaited: readonly MessageAct[];
-  /** Moments of acts whose message does not exist. */
+  /** Interventions whose target message has not appeared yet. */
+  private awaited: readonly ResolvedMessageIntervention[];
+  /** Times of interventions whose target message does not exist. */
   private missed: readonly Micros[];
   private doubled: number;
-  /** By number of a message that must take effect once: the first of its kind. */
+  /** For duplicated messages that must take effect only once: message id to the original's id. */
   private readonly same: Map<number, number>;
-  /** First ones of which one has been let in. */
+  /** Ids of originals for which one copy has been delivered. */
   private readonly letIn: Set<number>;
 
   constructor(port: InterceptionPort, original?: Interception) {
     this.port = port;
-    this.standIn = new StandIn(port, original?.standIn);
+    this.manualReply = new ManualReply(port, original?.manualReply);
     this.stopped = original?.stopped ?? new Map();
     this.held = original?.held.map((transit) => transit.clone()) ?? [];
     this.awaited = original?.awaited ?? [];
@@ -77,61 +80,61 @@ export class Interception {
     return new Interception(port, this);
   }
 
-  /** Messages that wait for a hand. */
+  /** Held messages that are waiting at their receivers. */
   get waiting(): readonly Transit[] {
     return this.held;
   }
 
-  /** Whether a hand holds this message, wherever it is. */
+  /** True if an intervention holds this message, whether or not it has arrived. */
   holds({ id }: Pick<Flight, 'id'>): boolean {
     return this.stopped.has(id);
   }
 
-  /** Whether there is anything to ask for. */
+  /** True if any message is held, or any intervention is pending or has missed its target. */
   get any(): boolean {
     return this.stopped.size + this.awaited.length + this.missed.length > 0;
   }
 
-  /** Moments of acts that met nothing, and never will. */
+  /** Times of interventions that found no message and never will. */
   get inVain(): readonly Micros[] {
     const gone = this.awaited.filter(({ serves }) => this.port.clients.isOver(serves));
     return [...this.missed, ...gone.map(({ at }) => at)];
   }
 
-  /** Whether it would change anything now. */
-  changes(act: MessageAct | AnswerAct): boolean {
-    if (act.kind === 'answer') return this.standIn.changes(act);
+  /** True if applying `act` now would have any effect. */
+  changes(act: ResolvedMessageIntervention | ResolvedAnswerIntervention): boolean {
+    if (act.kind === 'answer') return this.manualReply.changes(act);
     const transit = this.find(act);
     if (!transit) return false;
     if (act.deed === 'hold') return !this.holds(transit);
     return act.deed !== 'release' || this.holds(transit);
   }
 
-  carryOut(act: MessageAct | AnswerAct): void {
-    if (act.kind === 'answer') return this.standIn.carryOut(act);
+  apply(act: ResolvedMessageIntervention | ResolvedAnswerIntervention): void {
+    if (act.kind === 'answer') return this.manualReply.apply(act);
     const { core, clients } = this.port;
     const transit = this.find(act);
     core.traced(TRACED.message, transit?.id ?? -1);
-    core.trace.integer(DEEDS.indexOf(act.deed));
+    core.trace.integer(MESSAGE_ACTIONS.indexOf(act.deed));
     if (transit) return this.handle(act, transit);
-    // It is gone; a hold of the next one alike is another act.
+    // The message is gone. A scheduled release must not cancel a later hold of a similar message.
     if (act.isOwn) return;
     if (act.deed === 'release') {
-      // What was to be held when it comes is let in.
+      // Cancel any pending hold for this message.
       this.awaited = this.awaited.filter((hold) => hold.deed !== 'hold' || !isSame(hold, act));
     } else if (act.serves === 0 || clients.isOver(act.serves)) {
       this.missed = [...this.missed, act.at];
     } else this.awaited = [...this.awaited, act];
   }
 
-  /** A message has come to its receiver. True: it is not let in, or not yet. */
-  keeps(transit: Transit): boolean {
-    return this.stops(transit) || this.standIn.takes(transit);
+  /** Called when a message arrives. Returns true if it must not be delivered, or not yet. */
+  intercepts(transit: Transit): boolean {
+    return this.stops(transit) || this.manualReply.takes(transit);
   }
 
   private stops(transit: Transit): boolean {
     if (this.awaited.length + this.stopped.size + this.same.size === 0) return false;
-    const act = this.awaited.find((one) => this.isMeant(one, transit));
+    const act = this.awaited.find((one) => this.isTarget(one, transit));
     if (act) {
       this.awaited = this.awaited.filter((one) => one !== act);
       this.handle(act, transit);
@@ -142,9 +145,9 @@ export class Interception {
     return true;
   }
 
-  private handle(act: MessageAct, transit: Transit): void {
+  private handle(act: ResolvedMessageIntervention, transit: Transit): void {
     const { core } = this.port;
-    for (const observer of core.audience.touched) observer.touched(core.now, act.deed, transit);
+    for (const observer of core.subscribers.touched) observer.touched(core.now, act.deed, transit);
     switch (act.deed) {
       case 'drop':
         return this.drop(transit);
@@ -166,15 +169,15 @@ export class Interception {
     const end = { at: now, why: 'loss', fibre: -1, where: -1 } as const;
     mail.die(transit, onItsWay ? deathOn(leg, now, 'loss') : end);
     const place = mail.inFlight.places.indexOf(transit);
-    // One that waited for an earlier one has no event left that would take it away.
+    // A message that was waiting behind an earlier one has no queued event left to remove it.
     if (place >= 0 && transit.queued === 0) mail.inFlight.remove(place);
   }
 
   private double(transit: Transit): void {
     const { mail, clients, replicas } = this.port;
-    // What was meant for the protocol before a switch of mode nobody can read any more, however often it comes.
+    // A message from before a mode switch is unreadable to the new protocol, so do not duplicate it.
     if (transit.id < (replicas[transit.to]?.since ?? 0)) return;
-    const twin = transit.twin(mix(transit.index, TWICE + this.doubled++));
+    const twin = transit.twin(mixHash(transit.index, DUPLICATE_SALT + this.doubled++));
     mail.post(twin);
     if (transit.from < 0) return clients.sentAgain(transit.serves);
     if (transit.to >= 0 && !isRelayed(transit, this.port.replicas)) return;
@@ -182,27 +185,27 @@ export class Interception {
     this.same.set(transit.id, first).set(twin.id, first);
   }
 
-  private hold(act: MessageAct, transit: Transit): void {
+  private hold(act: ResolvedMessageIntervention, transit: Transit): void {
     const until = this.port.core.now + act.duration;
     this.stopped = new Map([...this.stopped, [transit.id, until]]);
     if (until < Infinity) {
       this.port.plan({ ...act, deed: 'release', at: until, nth: transit.id, isOwn: true });
     }
-    // It waits already, for its pair of hosts or for its host: from now on for this hand.
+    // If it is already waiting because of a held pair or a paused host, this hold takes it over.
     if (this.takeOut(transit)) this.wait(transit);
   }
 
-  private release({ at, isOwn }: MessageAct, transit: Transit): void {
-    // It may have been let go and held anew meanwhile.
+  private release({ at, isOwn }: ResolvedMessageIntervention, transit: Transit): void {
+    // Ignore a stale scheduled release: the message may have been released and held again.
     if (isOwn && this.stopped.get(transit.id) !== at) return;
     this.stopped = new Map([...this.stopped].filter(([id]) => id !== transit.id));
     if (!this.takeOut(transit)) return;
     transit.fate = 'flying';
     transit.dueAt = this.port.core.now;
-    if (!this.isRepeat(transit) && !this.standIn.takes(transit)) this.port.arrive(transit);
+    if (!this.isRepeat(transit) && !this.manualReply.takes(transit)) this.port.arrive(transit);
   }
 
-  /** Of several that are the same the first is let in; the others come, and nobody hears of them. */
+  /** True if a copy of this message was already delivered. The repeat counts as delivered but has no effect. */
   private isRepeat(transit: Transit): boolean {
     const first = this.same.get(transit.id);
     if (first === undefined) return false;
@@ -218,10 +221,10 @@ export class Interception {
     const { core } = this.port;
     transit.fate = 'waiting';
     this.held = [...this.held, transit];
-    for (const observer of core.audience.waiting) observer.waiting(core.now, transit, 'held');
+    for (const observer of core.subscribers.waiting) observer.waiting(core.now, transit, 'held');
   }
 
-  /** True if it was waiting at its receiver. */
+  /** Removes a message from the waiting lists. Returns false if it was not waiting. */
   private takeOut(transit: Transit): boolean {
     if (transit.fate !== 'waiting') return false;
     this.held = this.held.filter((one) => one !== transit);
@@ -229,17 +232,17 @@ export class Interception {
     return true;
   }
 
-  private find(act: MessageAct): Transit | undefined {
+  private find(act: ResolvedMessageIntervention): Transit | undefined {
     const { core, mail, gate } = this.port;
     const flying = mail.inFlight.places.filter(
       (one): one is Transit => one?.fate === 'flying' && one.sentAt <= core.now,
     );
     const all = [...flying, ...gate.waiting, ...this.held];
     if (act.isOwn) return all.find(({ id }) => id === act.nth);
-    return all.filter((one) => this.isMeant(act, one)).toSorted((a, b) => a.id - b.id)[act.nth];
+    return all.filter((one) => this.isTarget(act, one)).toSorted((a, b) => a.id - b.id)[act.nth];
   }
 
-  private isMeant(act: MessageAct, transit: Transit): boolean {
+  private isTarget(act: ResolvedMessageIntervention, transit: Transit): boolean {
     const { hosts } = act;
     if (transit.serves !== act.serves || transit.messageClass !== act.messageClass) return false;
     const { from, to } = transit;
@@ -250,7 +253,7 @@ export class Interception {
   }
 }
 
-const isSame = (a: MessageAct, b: MessageAct): boolean =>
+const isSame = (a: ResolvedMessageIntervention, b: ResolvedMessageIntervention): boolean =>
   a.serves === b.serves &&
   a.messageClass === b.messageClass &&
   a.relayed === b.relayed &&

@@ -1,6 +1,6 @@
 /**
- * A replica's journal. Clones share the array: it is only ever pushed to, and each journal trusts no
- * more than its own length, so that a keyframe of a long run does not copy it.
+ * A replica's journal. Clones share the append-only array and each reads only up to its own length, so that
+ * keyframes of a long run do not copy it.
  */
 export interface JournalRecord {
   readonly kind: string;
@@ -20,7 +20,7 @@ export class Journal {
   }
 
   push(record: JournalRecord): void {
-    // Another clone has written beyond our end: the shared array is no longer ours.
+    // Another clone has appended past this journal's end, so copy before writing.
     if (this.records.length !== this.length) this.records = this.slice();
     this.records.push(record);
     this.length++;

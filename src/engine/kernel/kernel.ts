@@ -1,28 +1,28 @@
 /**
- * The discrete-event kernel: runs replicas, clients and the network in the total order (time, seq) and keeps
- * the trace. Interventions come first at their microsecond, in list order, and take no seq. All that is
- * stateful is copied by `clone`.
+ * The discrete-event kernel: runs replicas, clients and the network in (time, sequence) order and records the
+ * trace. Interventions run first within their microsecond, in list order, and use no sequence number. `clone`
+ * copies all mutable state.
  */
 import { unboxed } from '../model.ts';
 import type { ClientId, Micros, Request } from '../model.ts';
-import { Core, EVENT, kindOf, namedBy } from './core.ts';
-import { attemptCause, Draws } from './draws.ts';
-import { Gate } from './gate.ts';
+import { Core, EVENT, eventKindOf, eventIndexOf } from './core.ts';
+import { attemptCause, KeyedRandom } from './random.ts';
+import { DeliveryFilter } from './delivery-filter.ts';
 import type { Interception, InterceptionPort } from './interception.ts';
-import { Mail } from './mail.ts';
+import { Transport } from './transport.ts';
 import type { HostPair, PairFault } from './pairs.ts';
 import { clientEndpoint } from './ports.ts';
 import type { ClientOut, ClientPort, Flight, Observer, ReplicaView, Slot } from './ports.ts';
 import { Replicas } from './replicas.ts';
-import { requestTo } from './letters.ts';
-import type { ReplyMessage } from './letters.ts';
+import { requestTo } from './envelopes.ts';
+import type { ReplyMessage } from './envelopes.ts';
 import type { FibreCondition, KernelSpec, ResolvedIntervention } from './spec.ts';
 import { Trace, TRACED } from './trace.ts';
 import type { Transit } from './transit.ts';
 
-/** A cut without a place is in the middle of its fibre. */
+/** Default position of a cut along its link, in per mille. */
 const MIDDLE = 500;
-/** Numbers of the settings in the trace: only ever append. */
+/** A setting's index is written to the trace, so only append to this list. */
 const SETTINGS: readonly Extract<ResolvedIntervention, { kind: 'set' }>['what'][] = [
   'loss',
   'extra',
@@ -36,47 +36,58 @@ interface Alarm {
 }
 
 export class Kernel implements ClientOut {
-  /** The clients of this kernel; a clone has its own. */
+  /** This kernel's clients. Each clone has its own. */
   readonly clients: ClientPort;
   private readonly spec: KernelSpec;
   private readonly core: Core;
-  private readonly mail: Mail;
-  private readonly gate: Gate;
+  private readonly transport: Transport;
+  private readonly deliveryFilter: DeliveryFilter;
   private readonly members: Replicas;
-  /** Null where no hand can touch single messages. */
+  /** Null if interventions on single messages are not enabled. */
   private readonly interception: Interception | null;
   private readonly alarms: (Alarm | undefined)[];
   private readonly freeAlarms: number[];
-  /** Interventions still to come, by time, equal times in list order. */
-  private acts: readonly ResolvedIntervention[];
+  /** Pending interventions by time, ties in list order. */
+  private interventions: readonly ResolvedIntervention[];
   private started: boolean;
 
-  /** Made stopped at time 0: attach observers, then `start`. `original` is for `clone`. */
+  /** Creates a stopped kernel at time 0: attach observers, then call `start`. `original` is for `clone`. */
   constructor(spec: KernelSpec, original?: Kernel) {
     this.spec = spec;
     this.clients = original?.clients.clone() ?? spec.clients;
     this.core =
       original?.core.clone() ??
-      new Core(new Draws(spec.seed, spec.recorder), spec.observers, spec.trace ?? new Trace());
+      new Core(
+        new KeyedRandom(spec.seed, spec.recorder),
+        spec.observers,
+        spec.trace ?? new Trace(),
+      );
     const sites = spec.services.flatMap(({ replicas }) =>
       replicas.map(({ host }) => spec.hosts[host]!.site),
     );
-    this.mail =
-      original?.mail.clone(this.core) ??
-      new Mail(this.core, spec.access, sites, spec.network, spec.streams ?? null);
-    this.gate =
-      original?.gate.clone(this.core, this.mail) ??
-      new Gate(this.core, this.mail, spec.hosts.length);
-    this.members = new Replicas(this.core, this.mail, this.gate, spec, original?.members);
+    this.transport =
+      original?.transport.clone(this.core) ??
+      new Transport(this.core, spec.access, sites, spec.network, spec.streams ?? null);
+    this.deliveryFilter =
+      original?.deliveryFilter.clone(this.core, this.transport) ??
+      new DeliveryFilter(this.core, this.transport, spec.hosts.length);
+    this.members = new Replicas(
+      this.core,
+      this.transport,
+      this.deliveryFilter,
+      spec,
+      original?.members,
+    );
     const port = this.interceptionPort();
     this.interception = original?.interception?.clone(port) ?? spec.interception?.(port) ?? null;
     this.alarms = original?.alarms.slice() ?? [];
     this.freeAlarms = original?.freeAlarms.slice() ?? [];
-    this.acts = original?.acts ?? spec.interventions.toSorted((a, b) => a.at - b.at);
+    this.interventions =
+      original?.interventions ?? spec.interventions.toSorted((a, b) => a.at - b.at);
     this.started = original?.started ?? false;
   }
 
-  /** The observers of this kernel, in the order of the spec; a clone has its own. */
+  /** This kernel's observers, in spec order. Each clone has its own. */
   get observers(): readonly Observer[] {
     return this.core.observers;
   }
@@ -86,75 +97,80 @@ export class Kernel implements ClientOut {
     return this.core.now;
   }
 
-  /** Events and interventions processed. */
+  /** Number of events and interventions processed. */
   get events(): number {
     return this.core.processed;
   }
 
-  /** By slot. A clone has its own. */
+  /** The replicas, indexed by slot. Each clone has its own. */
   get replicas(): readonly ReplicaView[] {
     return this.members.all;
   }
 
-  /** What a replica measures spans with. */
+  /** A replica's monotonic clock. */
   steady(slot: Slot): Micros {
     return this.members.clocks.steady(this.members.all[slot]!);
   }
 
-  /** By fibre: per mille position of the cut from end a, or -1 when whole. */
+  /** For each link, the position of its cut in per mille from end a, or -1 if it is intact. */
   get cuts(): readonly number[] {
-    return this.mail.network.cuts;
+    return this.transport.network.cuts;
   }
 
-  /** By host: inputs that wait or are being worked on. */
+  /** For each host, the number of inputs queued or in service. */
   get queues(): readonly number[] {
     return this.members.queues;
   }
 
-  /** All messages sent so far, those between clients and replicas included. */
+  /** Message counts so far, including messages between clients and replicas. */
   get messages(): { readonly sent: number; readonly delivered: number; readonly lost: number } {
-    const { sent, delivered, lost } = this.mail;
+    const { sent, delivered, lost } = this.transport;
     return { sent, delivered, lost };
   }
 
-  /** Directed pairs of hosts under a fault. */
+  /** The directed host pairs that currently have this fault. */
   pairs(fault: PairFault): readonly HostPair[] {
-    return this.gate.pairs.list(fault);
+    return this.deliveryFilter.pairs.list(fault);
   }
 
-  /** A fibre as it is now, its cuts apart. */
+  /** A link's current loss, extra delay and storm, ignoring cuts. */
   fibre(index: number): FibreCondition {
-    return this.mail.network.condition(this.core.now, index);
+    return this.transport.network.condition(this.core.now, index);
   }
 
-  /** Micros added to the syncs of a host, and how many messages wait for it to resume. */
+  /** A host's extra disk sync time in microseconds, and the number of messages waiting for it to resume. */
   host(index: number): { readonly diskExtra: Micros; readonly waiting: number } {
-    return { diskExtra: this.members.diskExtra(index), waiting: this.gate.waitingAt(index) };
+    return {
+      diskExtra: this.members.diskExtra(index),
+      waiting: this.deliveryFilter.waitingAt(index),
+    };
   }
 
-  /** In flight now, and those that died within the last `recentDeaths` micros (2 s at most). */
+  /** Messages in flight, plus those lost within the last `recentDeaths` microseconds (at most 2 s). */
   flights(recentDeaths: Micros): readonly Flight[] {
-    const { interception, gate } = this;
-    const waiting = interception ? [...gate.waiting, ...interception.waiting] : gate.waiting;
-    return this.mail.inFlight.list(this.core.now, recentDeaths, waiting);
+    const { interception, deliveryFilter } = this;
+    const waiting = interception
+      ? [...deliveryFilter.waiting, ...interception.waiting]
+      : deliveryFilter.waiting;
+    return this.transport.inFlight.list(this.core.now, recentDeaths, waiting);
   }
 
-  /** 16 hex digits over every event so far. */
+  /** Hash of all events so far, as 16 hex digits. */
   traceHash(): string {
     return this.core.trace.hash();
   }
 
-  /** The first 32 bits of it, unsigned. */
+  /** The first 32 bits of the trace hash, unsigned. */
   prefixHash(): number {
     return this.core.trace.prefixHash();
   }
 
-  /** A kernel that goes on from here on its own, with cloned clients and observers. */
+  /** Returns an independent copy of the kernel, with cloned clients and observers. */
   clone(): Kernel {
     return new Kernel(this.spec, this);
   }
 
-  /** Boots the replicas in slot order and starts the clients, at time 0. Once, before `runUntil`. */
+  /** Boots the replicas in slot order and starts the clients at time 0. Call once, before `runUntil`. */
   start(): void {
     if (this.started) throw new Error('the kernel has started already');
     this.started = true;
@@ -163,11 +179,11 @@ export class Kernel implements ClientOut {
   }
 
   /**
-   * Time of the next event or intervention; Infinity if none. Never too late, but it may name an
-   * instant at which nothing happens: an old deadline of a timer that was set anew.
+   * Time of the next event or intervention; Infinity if none. A lower bound: it may be the stale deadline of a
+   * timer that was reset.
    */
   nextAt(): Micros {
-    return Math.min(this.core.queue.nextTime(), this.acts[0]?.at ?? Infinity);
+    return Math.min(this.core.queue.nextTime(), this.interventions[0]?.at ?? Infinity);
   }
 
   /** Processes every event with time <= t. */
@@ -176,12 +192,12 @@ export class Kernel implements ClientOut {
     const { core } = this;
     for (;;) {
       const eventAt = core.queue.nextTime();
-      const act = this.acts[0];
-      if (act && act.at <= eventAt) {
-        if (act.at > t) break;
-        this.acts = this.acts.slice(1);
-        core.now = unboxed(act.at);
-        this.carryOut(act);
+      const intervention = this.interventions[0];
+      if (intervention && intervention.at <= eventAt) {
+        if (intervention.at > t) break;
+        this.interventions = this.interventions.slice(1);
+        core.now = unboxed(intervention.at);
+        this.apply(intervention);
       } else {
         if (eventAt > t || eventAt === Infinity) break;
         core.now = unboxed(eventAt);
@@ -191,54 +207,58 @@ export class Kernel implements ClientOut {
     if (t > core.now && t < Infinity) core.now = unboxed(t);
   }
 
-  /** Adds an intervention, after those of the same instant. Throws RangeError unless `at` > now. */
-  intervene(act: ResolvedIntervention): void {
-    if (!(act.at > this.core.now)) throw new RangeError('an intervention in the past');
-    const later = this.acts.findIndex(({ at }) => at > act.at);
-    this.acts = this.acts.toSpliced(later < 0 ? this.acts.length : later, 0, act);
+  /** Schedules an intervention after others at the same time. Throws RangeError unless `at` > now. */
+  intervene(intervention: ResolvedIntervention): void {
+    if (!(intervention.at > this.core.now)) throw new RangeError('an intervention in the past');
+    const later = this.interventions.findIndex(({ at }) => at > intervention.at);
+    this.interventions = this.interventions.toSpliced(
+      later < 0 ? this.interventions.length : later,
+      0,
+      intervention,
+    );
   }
 
-  /** For the clients: sends an attempt on its way to a replica. */
+  /** Sends one attempt of a client's request to a replica. */
   request(client: ClientId, slot: Slot, request: Request, attempt: number): void {
     const to = this.members.all[slot];
     if (!to) throw new RangeError(`no replica ${slot}`);
     const reason = { cause: attemptCause(request.id, attempt), depth: 0, index: 0 };
-    this.mail.post(requestTo(to, clientEndpoint(client), request, reason, 0));
+    this.transport.post(requestTo(to, clientEndpoint(client), request, reason, 0));
   }
 
-  /** For the clients. */
+  /** Schedules a client's alarm. */
   setAlarm(client: ClientId, at: Micros, token: number): void {
     const place = this.freeAlarms.pop() ?? this.alarms.length;
     this.alarms[place] = { client, token };
     this.core.schedule(Math.max(at, this.core.now), EVENT.alarm, place);
   }
 
-  /** For the clients. */
+  /** A deterministic uniform draw for a client. */
   draw(purpose: string, client: ClientId, ordinal: number): number {
     return this.core.draws.client(purpose, client, ordinal);
   }
 
-  /** What hands did to single messages; null where none can. */
+  /** The state of interventions on single messages; null if they are not enabled. */
   get touched(): Interception | null {
     return this.interception;
   }
 
   private interceptionPort(): InterceptionPort {
-    const { core, mail, gate, clients, members } = this;
+    const { core, transport, deliveryFilter, clients, members } = this;
     return {
       core,
-      mail,
-      gate,
+      mail: transport,
+      gate: deliveryFilter,
       clients,
       replicas: members.all,
       arrive: (transit) => this.arrive(transit),
-      plan: (act) => this.intervene(act),
+      plan: (intervention) => this.intervene(intervention),
     };
   }
 
   private process(value: number): void {
-    const named = namedBy(value);
-    switch (kindOf(value)) {
+    const named = eventIndexOf(value);
+    switch (eventKindOf(value)) {
       case EVENT.transit:
         return this.arrival(named);
       case EVENT.timer:
@@ -252,18 +272,18 @@ export class Kernel implements ClientOut {
       case EVENT.served:
         return this.members.servedEvent(named);
       default:
-        return this.mail.updateTables();
+        return this.transport.updateTables();
     }
   }
 
   private arrival(place: number): void {
-    const transit = this.mail.ring(place);
-    if (transit && !this.interception?.keeps(transit)) this.arrive(transit);
+    const transit = this.transport.ring(place);
+    if (transit && !this.interception?.intercepts(transit)) this.arrive(transit);
   }
 
   private arrive(transit: Transit): void {
     if (transit.to >= 0) return this.members.receive(transit);
-    this.mail.deliver(transit);
+    this.transport.deliver(transit);
     const { id, reply } = transit.payload as ReplyMessage;
     this.clients.reply(this.core.now, -1 - transit.to, id, reply, this);
   }
@@ -278,74 +298,78 @@ export class Kernel implements ClientOut {
     this.clients.alarm(core.now, client, token, this);
   }
 
-  private carryOut(act: ResolvedIntervention): void {
-    const { core, mail, members } = this;
-    switch (act.kind) {
+  private apply(intervention: ResolvedIntervention): void {
+    const { core, transport, members } = this;
+    switch (intervention.kind) {
       case 'cut':
-        return act.fibres.forEach((fibre, i) => mail.cut(fibre, act.where?.[i] ?? MIDDLE));
+        return intervention.fibres.forEach((fibre, i) =>
+          transport.cut(fibre, intervention.where?.[i] ?? MIDDLE),
+        );
       case 'heal':
-        return act.fibres.forEach((fibre) => mail.heal(fibre));
+        return intervention.fibres.forEach((fibre) => transport.heal(fibre));
       case 'crash':
-        return members.crash(act.host);
+        return members.crash(intervention.host);
       case 'restart':
-        return members.restart(act.host);
+        return members.restart(intervention.host);
       case 'block':
       case 'unblock':
       case 'hold':
       case 'release':
-        act.pairs.forEach((pair) => this.setPair(act.kind, pair));
-        return act.kind === 'release' ? members.releaseHeld() : undefined;
+        intervention.pairs.forEach((pair) => this.setPair(intervention.kind, pair));
+        return intervention.kind === 'release' ? members.releaseHeld() : undefined;
       case 'pause':
-        return members.pause(act.host);
+        return members.pause(intervention.host);
       case 'resume':
-        return members.resume(act.host);
+        return members.resume(intervention.host);
       case 'skew':
-        return members.skew(act.host, act.offset);
+        return members.skew(intervention.host, intervention.offset);
       case 'set':
-        return this.set(act);
+        return this.set(intervention);
       case 'storm':
-        return act.fibres.forEach((fibre) => mail.storm(fibre, act.duration));
+        return intervention.fibres.forEach((fibre) =>
+          transport.storm(fibre, intervention.duration),
+        );
       case 'move':
-        core.traced(TRACED.move, act.client);
-        core.trace.integer(act.slot);
-        mail.moveClient(act.client, act.place);
-        return this.clients.move(act.client, act);
+        core.traced(TRACED.move, intervention.client);
+        core.trace.integer(intervention.slot);
+        transport.moveClient(intervention.client, intervention.place);
+        return this.clients.move(intervention.client, intervention);
       case 'members':
-        core.traced(TRACED.members, act.service);
-        act.members.forEach((id) => core.trace.integer(id));
-        return members.configure(act.service, act.members);
+        core.traced(TRACED.members, intervention.service);
+        intervention.members.forEach((id) => core.trace.integer(id));
+        return members.configure(intervention.service, intervention.members);
       case 'switch':
-        return this.switchMode(act);
+        return this.switchMode(intervention);
       case 'message':
       case 'answer':
-        return this.interception?.carryOut(act);
+        return this.interception?.apply(intervention);
       case 'invoke':
-        core.traced(TRACED.invoke, act.client);
-        core.trace.deeply(act.act);
-        return this.clients.act(core.now, act.client, act.act, this);
+        core.traced(TRACED.invoke, intervention.client);
+        core.trace.deeply(intervention.act);
+        return this.clients.act(core.now, intervention.client, intervention.act, this);
     }
   }
 
-  private switchMode(act: Extract<ResolvedIntervention, { kind: 'switch' }>): void {
+  private switchMode(intervention: Extract<ResolvedIntervention, { kind: 'switch' }>): void {
     const { core, members, clients } = this;
-    core.traced(TRACED.switch, act.service);
-    core.trace.text(act.mode);
-    const anew = members.switchMode(act);
-    const isThere = (slot: Slot): boolean => members.all[slot]!.service === act.service;
-    if (anew) clients.switched(core.now, isThere);
-    const protocol = anew ? act.protocol : null;
-    for (const observer of core.audience.switched)
-      observer.switched(core.now, act.service, protocol, act.mode);
+    core.traced(TRACED.switch, intervention.service);
+    core.trace.text(intervention.mode);
+    const protocolChanged = members.switchMode(intervention);
+    const isThere = (slot: Slot): boolean => members.all[slot]!.service === intervention.service;
+    if (protocolChanged) clients.switched(core.now, isThere);
+    const protocol = protocolChanged ? intervention.protocol : null;
+    for (const observer of core.subscribers.switched)
+      observer.switched(core.now, intervention.service, protocol, intervention.mode);
   }
 
   private setPair(kind: 'block' | 'unblock' | 'hold' | 'release', pair: HostPair): void {
-    const { core, gate } = this;
+    const { core, deliveryFilter } = this;
     core.traced(TRACED[kind], pair[0]);
     core.trace.integer(pair[1]);
     const fault = kind === 'block' || kind === 'unblock' ? 'block' : 'hold';
     const on = kind === 'block' || kind === 'hold';
-    if (!gate.pairs.set(fault, pair, on)) return;
-    for (const observer of core.audience.pairChanged) {
+    if (!deliveryFilter.pairs.set(fault, pair, on)) return;
+    for (const observer of core.subscribers.pairChanged) {
       observer.pairChanged(core.now, fault, pair, on);
     }
   }
@@ -354,9 +378,9 @@ export class Kernel implements ClientOut {
     const { core } = this;
     core.traced(TRACED.set, index);
     core.trace.integer(SETTINGS.indexOf(what));
-    // A share has its digits behind the point.
+    // Scale up, because the value may be a fraction.
     core.trace.whole(Math.round(value * MILLION));
     if (what === 'disk') this.members.slowDisk(index, value);
-    else this.mail.set(index, what, value);
+    else this.transport.set(index, what, value);
   }
 }

@@ -1,48 +1,48 @@
-/** What leaves replicas: messages, answers to clients, and refusals of what could not be taken. */
+/** Sends replicas' outgoing messages, replies and rejections. */
 import type { ProtocolTypes, Reply, Request } from '../model.ts';
 import type { Core } from './core.ts';
-import { answerTo, messageTo } from './letters.ts';
-import type { ReplyMessage } from './letters.ts';
-import type { Mail } from './mail.ts';
+import { answerTo, messageTo } from './envelopes.ts';
+import type { ReplyMessage } from './envelopes.ts';
+import type { Transport } from './transport.ts';
 import type { Replica } from './replica.ts';
 import type { Reason, Transit } from './transit.ts';
 
-/** Stateless: a kernel and its clone have one each, over their own replicas. */
+/** Holds no state of its own. Each kernel clone has its own instance, bound to its replicas. */
 export class Outbox {
   private readonly core: Core;
-  private readonly mail: Mail;
-  /** By slot. */
+  private readonly transport: Transport;
+  /** The replicas, indexed by slot. */
   private readonly all: readonly Replica[];
 
-  constructor(core: Core, mail: Mail, all: readonly Replica[]) {
+  constructor(core: Core, transport: Transport, all: readonly Replica[]) {
     this.core = core;
-    this.mail = mail;
+    this.transport = transport;
     this.all = all;
   }
 
-  /** A message or an answer whose records are on the disk. */
+  /** Sends a message or reply. The journal records it depends on must already be synced. */
   leave({ protocol, slot }: Replica, transit: Transit): void {
-    const { core, mail } = this;
+    const { core, transport } = this;
     if (transit.kind === 'reply') {
       const { id, reply } = transit.payload as ReplyMessage;
       core.responded(slot, id, reply);
-      mail.post(transit);
+      transport.post(transit);
       return;
     }
-    mail.post(transit);
+    transport.post(transit);
     const message = transit.payload as ProtocolTypes['Message'];
-    if (transit.kind !== 'request' && mail.doubles(transit) && !protocol.once?.(message))
-      mail.post(mail.duplicate(transit));
+    if (transit.kind !== 'request' && transport.doubles(transit) && !protocol.once?.(message))
+      transport.post(transport.duplicate(transit));
   }
 
   /**
-   * A replica that is down takes nothing, and a full queue no more; who asks for something learns it from the
-   * connection, another replica from what its protocol has for that.
+   * Rejects a message because the replica is down or its queue is full. A request gets a failure reply; an
+   * overloaded protocol message gets the protocol's own refusal, if it has one.
    */
   refuse(replica: Replica, transit: Transit, why: 'down' | 'overload'): void {
     const { core } = this;
     const { kind, from, cause, depth, index } = transit;
-    this.mail.die(transit, { at: core.now, why, fibre: -1, where: -1 });
+    this.transport.die(transit, { at: core.now, why, fibre: -1, where: -1 });
     const reason = { cause, depth: depth + 1, index };
     if (kind !== 'request') {
       if (why === 'overload' && kind !== 'reply') this.sendBack(replica, transit, reason);
@@ -50,12 +50,12 @@ export class Outbox {
     }
     const request = transit.payload as Request;
     if (why === 'overload') {
-      for (const observer of core.audience.overloaded) {
+      for (const observer of core.subscribers.overloaded) {
         observer.overloaded(core.now, replica.slot, request);
       }
     }
-    const told = why === 'down' ? 'replica-down' : 'overload';
-    const reply: Reply = { outcome: 'failed', why: told, answeredBy: [] };
+    const failure = why === 'down' ? 'replica-down' : 'overload';
+    const reply: Reply = { outcome: 'failed', why: failure, answeredBy: [] };
     this.leave(replica, answerTo(from, replica, request.id, reply, reason));
   }
 

@@ -1,11 +1,11 @@
 /**
- * Which hosts refuse or delay which others: directed pairs of hosts, so that one way is one pair and two ways
- * are two. Both act where a message arrives, not where it travels.
+ * Block and hold faults on directed host pairs; a two-way fault is two pairs. Both apply when a message arrives,
+ * not in transit.
  */
 
 /** Indices of the sending and of the receiving host. */
 export type HostPair = readonly [from: number, to: number];
-/** block: what arrives dies. hold: what arrives waits until the pair is released. */
+/** `block` drops arriving messages. `hold` queues them until the pair is released. */
 export type PairFault = 'block' | 'hold';
 
 const BIT: Readonly<Record<PairFault, number>> = { block: 1, hold: 2 };
@@ -13,7 +13,7 @@ const BIT: Readonly<Record<PairFault, number>> = { block: 1, hold: 2 };
 export class Pairs {
   private readonly hosts: number;
   private readonly faults: Uint8Array;
-  /** Faults in force; while there is none nobody need look further. */
+  /** Number of active faults, for a fast path when there are none. */
   private count = 0;
 
   constructor(hosts: number, original?: Pairs) {
@@ -30,7 +30,7 @@ export class Pairs {
     return (this.faults[from * this.hosts + to]! & BIT[fault]) !== 0;
   }
 
-  /** False if it was so already. */
+  /** Turns a fault on or off. Returns false if nothing changed. */
   set(fault: PairFault, [from, to]: HostPair, on: boolean): boolean {
     if (this.has(fault, from, to) === on) return false;
     this.faults[from * this.hosts + to]! ^= BIT[fault];

@@ -1,7 +1,4 @@
-/**
- * A replica with its journal, and the timers and waiting effects that the kernel keeps for it. Only the
- * synced part of the journal survives a crash.
- */
+/** A replica with its journal, timers and pending effects. Only the synced part of the journal survives a crash. */
 import type {
   Input,
   Micros,
@@ -14,15 +11,15 @@ import type {
 import { Journal } from './journal.ts';
 import type { JournalRecord } from './journal.ts';
 import type { Endpoint, ReplicaView, Slot } from './ports.ts';
-import type { KernelSpec, Succeed } from './spec.ts';
+import type { KernelSpec, ModeTransition } from './spec.ts';
 import type { Reason, Transit } from './transit.ts';
 
-/** A record of which the protocol is told once the disk has it. */
+/** A record for which the protocol gets a `synced` input once it is durable. */
 interface Announced {
   readonly record: JournalRecord;
-  /** Its number, counted from the first record ever. */
+  /** The record's absolute position, counting truncated records. */
   readonly number: number;
-  /** Of the step that appended it. */
+  /** The reason of the step that appended the record. */
   readonly reason: Reason;
 }
 
@@ -34,30 +31,30 @@ export class Replica implements ReplicaView {
   protocol: Protocol<ProtocolTypes>;
   config: object;
   syncInterval: Micros;
-  /** The first message that was meant for the protocol it has: all earlier ones were for another. */
+  /** Id of the first message meant for the current protocol. Earlier ones predate a mode switch. */
   since = 0;
-  /** Switches of mode that it has not heard of, being down or paused. */
-  missed: readonly Succeed[] = [];
+  /** Mode switches not yet applied because the replica was down or paused. */
+  missed: readonly ModeTransition[] = [];
   outdated = false;
   state: object | undefined = undefined;
   private records = new Journal();
-  /** Records of the journal that are on the disk. */
+  /** Number of journal records that are on disk. */
   synced = 0;
-  /** Records dropped from the front of the journal. */
+  /** Number of records truncated from the front of the journal. */
   base = 0;
-  /** Timer slots by name. */
+  /** Timer indices by name. */
   timers = new Map<string, number>();
-  /** Requests received and not yet answered, and who asked. */
+  /** The sender of each request that has not been answered yet. */
   open = new Map<OperationId, Endpoint>();
-  /** Messages and answers that wait for the disk, in the order in which they were recorded. */
+  /** Outgoing messages and replies that wait for a disk sync, in order. */
   held: Transit[] = [];
-  /** The latest record that later effects wait for, counted from the first ever. */
+  /** Absolute position of the latest record that must be durable before later effects are sent. */
   gate = 0;
-  /** Oldest first. */
+  /** Records awaiting a `synced` input, oldest first. */
   private announced: readonly Announced[] = [];
   boots = 0;
   paused = false;
-  /** When the records that nobody waits for will be synced; Infinity = not planned. */
+  /** Time of the next periodic sync for records that nothing waits for; Infinity if none is planned. */
   lazySyncAt: Micros = Infinity;
   private lazySyncDue = false;
   clockOffset: Micros = 0;
@@ -80,7 +77,7 @@ export class Replica implements ReplicaView {
     this.syncInterval = syncInterval;
   }
 
-  /** Slot of another replica of this service: they are numbered in a row. */
+  /** Slot of another replica of this service. A service's slots are consecutive. */
   slotOf(id: ReplicaId): Slot {
     return this.slot - this.id + id;
   }
@@ -93,7 +90,7 @@ export class Replica implements ReplicaView {
     return this.records.slice();
   }
 
-  /** Something is not on the disk yet. */
+  /** True if some journal records are not on disk yet. */
   get unsynced(): boolean {
     return this.synced < this.records.length;
   }
@@ -105,20 +102,20 @@ export class Replica implements ReplicaView {
     this.catchUp();
   }
 
-  /** What it has missed happens now, if it is up. True if it has another protocol, to be started. */
+  /** Applies missed mode switches if the replica is up. Returns true if a new protocol must be started. */
   catchUp(): boolean {
-    let anew = false;
+    let protocolChanged = false;
     while (this.up && this.missed.length > 0) {
       const [succeed, ...later] = this.missed;
       this.missed = later;
-      anew = this.succeed(succeed!) || anew;
+      protocolChanged = this.succeed(succeed!) || protocolChanged;
     }
     if (this.missed.length === 0) this.outdated = false;
-    return anew;
+    return protocolChanged;
   }
 
-  /** Simplified: what it makes of its state is on its disk at once. */
-  private succeed(succeed: Succeed): boolean {
+  /** Applies one mode switch. Simplification: the converted state is durable at once. */
+  private succeed(succeed: ModeTransition): boolean {
     const successor = succeed(this);
     if (!successor) return false;
     const { protocol, config, syncInterval, journal } = successor;
@@ -127,7 +124,7 @@ export class Replica implements ReplicaView {
     this.base = this.appended;
     this.records = new Journal(journal.slice());
     this.synced = journal.length;
-    this.forget();
+    this.clearPending();
     this.state = protocol.boot(this.id, config, journal);
     return true;
   }
@@ -142,12 +139,12 @@ export class Replica implements ReplicaView {
     if (wait) this.gate = this.appended;
   }
 
-  /** The protocol wants to be told once the disk has this record, the latest. */
+  /** Requests a `synced` input for the record just appended. */
   announce(record: JournalRecord, reason: Reason): void {
     this.announced = [...this.announced, { record, number: this.appended, reason }];
   }
 
-  /** Takes out the announced records that are on the disk by now; returns the latest. */
+  /** Removes the announced records that are now durable and returns the latest. */
   takeAnnounced(): Announced | undefined {
     if (this.announced.length === 0) return undefined;
     const latest = this.announced.findLast(({ number }) => number <= this.onDisk);
@@ -155,25 +152,25 @@ export class Replica implements ReplicaView {
     return latest;
   }
 
-  /** Records on the disk, counted from the first ever. */
+  /** Total number of records synced, including truncated ones. */
   get onDisk(): number {
     return this.base + this.synced;
   }
 
-  /** Records are not on the disk, and somebody waits for them or they have waited long enough. */
+  /** True if there are unsynced records that an effect waits for or whose sync interval has passed. */
   get wantsSync(): boolean {
     if (!this.unsynced) return false;
     return this.syncInterval === 0 || this.gate > this.onDisk || this.lazySyncDue;
   }
 
-  /** Records must be synced later: returns when, once for all of them; else null. */
+  /** Plans a periodic sync and returns its time. Returns null if none is needed or one is already planned. */
   planLazySync(now: Micros): Micros | null {
     if (!this.unsynced || this.lazySyncAt < Infinity) return null;
     this.lazySyncAt = now + this.syncInterval;
     return this.lazySyncAt;
   }
 
-  /** False when a crash has made the plan void. */
+  /** Handles the periodic sync event. Returns false if no sync is needed or a crash cancelled it. */
   lazySync(now: Micros): boolean {
     if (this.lazySyncAt !== now) return false;
     this.lazySyncAt = Infinity;
@@ -181,23 +178,23 @@ export class Replica implements ReplicaView {
     return this.wantsSync;
   }
 
-  /** Takes out the messages whose records are on the disk by now. */
+  /** Removes and returns the held messages whose records are now durable. */
   release(): readonly Transit[] {
     const waiting = this.held.findIndex(({ after }) => after > this.onDisk);
     return this.held.splice(0, waiting < 0 ? this.held.length : waiting);
   }
 
-  /** Records ever appended. */
+  /** Total number of records appended, including truncated ones. */
   get appended(): number {
     return this.base + this.records.length;
   }
 
-  /** The disk has everything up to `count` records from the first ever. */
+  /** Marks the first `count` records (absolute) as durable, and truncates before a newly synced snapshot. */
   sync(count: number): void {
     const before = this.synced;
-    // A sync that began before a switch of mode has nothing of what is there now.
+    // A sync that began before a mode switch covers none of the new journal.
     this.synced = Math.max(before, count - this.base);
-    // A sync that began before the interval was over may leave some for the next.
+    // A sync that began before the interval ended may leave records for the next one.
     this.lazySyncDue &&= this.unsynced;
     let last = this.synced - 1;
     while (last >= before && this.records.at(last)!.kind !== 'snapshot') last--;
@@ -207,18 +204,18 @@ export class Replica implements ReplicaView {
     this.synced -= last;
   }
 
-  /** Everything not on the disk is gone; returns the lost records. */
+  /** Discards all volatile state and returns the unsynced records that were lost. */
   crash(): readonly JournalRecord[] {
     const lost = this.records.slice(this.synced);
     this.records = new Journal(this.records.slice(0, this.synced));
     this.state = undefined;
     this.paused = false;
-    this.forget();
+    this.clearPending();
     return lost;
   }
 
-  /** Nothing is open, and nothing waits for the disk. */
-  private forget(): void {
+  /** Clears open requests and everything that waits for the disk. */
+  private clearPending(): void {
     this.gate = this.onDisk;
     this.lazySyncAt = Infinity;
     this.lazySyncDue = false;
@@ -258,7 +255,7 @@ export class Replica implements ReplicaView {
   }
 }
 
-/** By slot. */
+/** Creates all replicas of a spec, indexed by slot. */
 export function replicasOf(spec: KernelSpec): readonly Replica[] {
   const replicas: Replica[] = [];
   spec.services.forEach(({ protocol, replicas: members }, service) =>

@@ -1,17 +1,17 @@
-/** The replicas at work: inputs in, effects out, with their timers and the disks they share. */
+/** Runs the replicas: feeds them inputs, applies their effects, and manages their timers and shared disks. */
 import type { Input, Micros, ProtocolTypes, ReplicaId, Request } from '../model.ts';
 import { Clocks } from './clocks.ts';
 import { EVENT } from './core.ts';
 import type { Core } from './core.ts';
 import { Disk } from './disk.ts';
-import { between, hashText, mix, purpose, timerCause } from './draws.ts';
+import { uniformInteger, hashText, mixHash, purpose, timerCause } from './random.ts';
 import { Effects } from './effects.ts';
 import type { HostPort, Note } from './effects.ts';
-import type { DueTimer, Gate } from './gate.ts';
-import { Intake } from './intake.ts';
-import { isClientLeg } from './letters.ts';
-import type { ReplyMessage } from './letters.ts';
-import type { Mail } from './mail.ts';
+import type { DueTimer, DeliveryFilter } from './delivery-filter.ts';
+import { HostQueue } from './host-queue.ts';
+import { isClientLeg } from './envelopes.ts';
+import type { ReplyMessage } from './envelopes.ts';
+import type { Transport } from './transport.ts';
 import { Outbox } from './outbox.ts';
 import { replicasOf } from './replica.ts';
 import type { Replica } from './replica.ts';
@@ -26,51 +26,57 @@ const TIMEOUT = purpose('timeout');
 const BOOT = hashText('boot');
 const CONFIGURE = hashText('configure');
 const SWITCH = hashText('switch');
-/** Inputs that may wait at a host that does not say. */
+/** Default capacity of a host's input queue. */
 const QUEUE = 32;
 
-type SwitchAct = Extract<ResolvedIntervention, { kind: 'switch' }>;
+type SwitchIntervention = Extract<ResolvedIntervention, { kind: 'switch' }>;
 
 export class Replicas implements HostPort {
-  /** By slot. */
+  /** Indexed by slot. */
   readonly all: readonly Replica[];
   readonly byHost: readonly (readonly Replica[])[];
   private readonly core: Core;
-  private readonly mail: Mail;
+  private readonly transport: Transport;
   readonly clocks: Clocks;
   private readonly outbox: Outbox;
   private readonly disks: readonly Disk[];
-  /** By host; null where no replica takes time. */
-  private readonly intakes: readonly (Intake | null)[];
-  /** By slot: the service time of an ordinary input. */
+  /** Each host's input queue; null if none of its replicas has a service time. */
+  private readonly hostQueues: readonly (HostQueue | null)[];
+  /** For each slot, the service time of an ordinary input. */
   private readonly units: readonly Micros[];
   private readonly timers: Timers;
-  /** By service: the protocol that answers now, on every replica that could hear of it. */
+  /** Name of each service's current protocol. Down or paused replicas may not have switched yet. */
   private readonly protocols: string[];
-  private readonly gate: Gate;
+  private readonly deliveryFilter: DeliveryFilter;
   private readonly effects: Effects;
   private readonly queueTimer: (at: Micros, timer: number) => void;
 
-  constructor(core: Core, mail: Mail, gate: Gate, spec: KernelSpec, original?: Replicas) {
+  constructor(
+    core: Core,
+    transport: Transport,
+    deliveryFilter: DeliveryFilter,
+    spec: KernelSpec,
+    original?: Replicas,
+  ) {
     this.core = core;
-    this.mail = mail;
-    this.gate = gate;
+    this.transport = transport;
+    this.deliveryFilter = deliveryFilter;
     this.clocks = new Clocks(core, spec.hosts);
     this.all = original?.all.map((replica) => replica.clone()) ?? replicasOf(spec);
     this.byHost = spec.hosts.map((_, host) => this.all.filter((replica) => replica.host === host));
-    this.outbox = new Outbox(core, mail, this.all);
+    this.outbox = new Outbox(core, transport, this.all);
     this.disks =
       original?.disks.map((disk) => disk.clone()) ??
       spec.hosts.map(({ disk }, host) => new Disk(host, disk));
     this.units = spec.services.flatMap(({ replicas }) =>
       replicas.map(({ serviceMicros }) => serviceMicros ?? 0),
     );
-    this.intakes =
-      original?.intakes.map((intake) => intake?.clone() ?? null) ??
-      this.byHost.map((replicas, host) => this.intakeOf(replicas, spec.hosts[host]!));
+    this.hostQueues =
+      original?.hostQueues.map((hostQueue) => hostQueue?.clone() ?? null) ??
+      this.byHost.map((replicas, host) => this.hostQueueOf(replicas, spec.hosts[host]!));
     this.timers = original?.timers.clone() ?? new Timers();
     this.protocols = original?.protocols.slice() ?? spec.services.map((each) => each.protocol.name);
-    this.effects = new Effects(this, core.audience.noted.length > 0, spec.calls?.(this.all));
+    this.effects = new Effects(this, core.subscribers.noted.length > 0, spec.calls?.(this.all));
     this.queueTimer = (at, timer) => core.schedule(at, EVENT.timer, timer);
   }
 
@@ -79,8 +85,8 @@ export class Replicas implements HostPort {
     const again = replica.boots > 0;
     replica.boot();
     core.traced(TRACED.started, replica.slot);
-    const told = again ? core.audience.restarted : [];
-    for (const observer of told) observer.restarted(core.now, replica.slot);
+    const restartObservers = again ? core.subscribers.restarted : [];
+    for (const observer of restartObservers) observer.restarted(core.now, replica.slot);
     this.begin(replica, timerCause(replica.slot, BOOT, replica.boots));
   }
 
@@ -93,47 +99,47 @@ export class Replicas implements HostPort {
     this.step(replica, input, { cause, depth: 0, index: 0 });
   }
 
-  /** Inputs at each host, the one being worked on included; 0 where nothing takes time. */
+  /** Each host's queue length, including the input in service; 0 for hosts without a queue. */
   get queues(): readonly number[] {
-    return this.intakes.map((intake) => intake?.length ?? 0);
+    return this.hostQueues.map((hostQueue) => hostQueue?.length ?? 0);
   }
 
-  /** A message reached its end, a replica: it is taken at once, waits its turn, or is refused. */
+  /** Handles a message arriving at a replica: processes, queues or rejects it. */
   receive(transit: Transit): void {
     const replica = this.all[transit.to]!;
     const { from } = transit;
-    if (!this.gate.admits(transit, from < 0 ? -1 : this.all[from]!.host, replica)) return;
+    if (!this.deliveryFilter.admits(transit, from < 0 ? -1 : this.all[from]!.host, replica)) return;
     if (!replica.up) return this.outbox.refuse(replica, transit, 'down');
-    const intake = this.intakes[replica.host];
-    const micros = intake ? this.serviceMicros(replica, transit) : 0;
-    if (!intake || micros === 0) return this.take(replica, transit);
-    const endsAt = intake.offer(this.core.now, transit, micros);
+    const hostQueue = this.hostQueues[replica.host];
+    const micros = hostQueue ? this.serviceMicros(replica, transit) : 0;
+    if (!hostQueue || micros === 0) return this.take(replica, transit);
+    const endsAt = hostQueue.offer(this.core.now, transit, micros);
     if (endsAt === null) this.outbox.refuse(replica, transit, 'overload');
     else if (endsAt < Infinity) this.core.schedule(endsAt, EVENT.served, replica.host);
   }
 
-  /** The work on the first input of a host's queue has ended. */
+  /** Handles the end of service for the first input in a host's queue. */
   servedEvent(host: number): void {
     const { core } = this;
-    const served = this.intakes[host]?.end(core.now);
+    const served = this.hostQueues[host]?.end(core.now);
     if (!served) return;
     if (served.nextAt < Infinity) core.schedule(served.nextAt, EVENT.served, host);
     this.take(this.all[served.done.to]!, served.done);
   }
 
-  /** A replica steps a message. */
+  /** Delivers a message to a replica and runs its step. */
   private take(replica: Replica, transit: Transit): void {
-    const { core, mail } = this;
+    const { core, transport } = this;
     const { from, to, cause } = transit;
     if (transit.id < replica.since) {
-      // Meant for the protocol that answered before a switch of mode: what is there now cannot read it.
-      return mail.die(transit, { at: core.now, why: 'switch', fibre: -1, where: -1 });
+      // Drop messages sent before a mode switch, which the new protocol cannot read.
+      return transport.die(transit, { at: core.now, why: 'switch', fibre: -1, where: -1 });
     }
     const message = transit.payload as ProtocolTypes['Message'];
-    mail.deliver(transit, isClientLeg(transit) ? null : replica.protocol.numbers?.(message));
+    transport.deliver(transit, isClientLeg(transit) ? null : replica.protocol.numbers?.(message));
     const now = this.clocks.shown(replica);
     const steady = this.clocks.steady(replica);
-    const index = mix(mix(transit.index, from), transit.classIndex);
+    const index = mixHash(mixHash(transit.index, from), transit.classIndex);
     const reason = { cause, depth: transit.depth + 1, index };
     if (transit.kind === 'request') {
       const request = transit.payload as Request;
@@ -155,9 +161,9 @@ export class Replicas implements HostPort {
     return protocol.serviceMicros(transit.payload as ProtocolTypes['Message'], unit);
   }
 
-  private intakeOf(replicas: readonly Replica[], { queue }: HostSpec): Intake | null {
+  private hostQueueOf(replicas: readonly Replica[], { queue }: HostSpec): HostQueue | null {
     const takesTime = replicas.some(({ slot }) => this.units[slot]! > 0);
-    return takesTime ? new Intake(queue ?? QUEUE) : null;
+    return takesTime ? new HostQueue(queue ?? QUEUE) : null;
   }
 
   timerEvent(named: number): void {
@@ -165,7 +171,7 @@ export class Replicas implements HostPort {
     const timer = this.timers.ring(now, named, this.all, this.queueTimer);
     if (!timer) return;
     const replica = this.all[timer.replica]!;
-    if (replica.paused) this.gate.defer({ timer: named, deadline: now }, replica.host);
+    if (replica.paused) this.deliveryFilter.defer({ timer: named, deadline: now }, replica.host);
     else this.timeout(replica, timer);
   }
 
@@ -186,10 +192,10 @@ export class Replicas implements HostPort {
     const replicas = this.byHost[host]!;
     if (!this.disks[host]!.end(core.now, replicas)) return;
     core.traced(TRACED.synced, host);
-    for (const replica of replicas) this.letGo(replica);
+    for (const replica of replicas) this.flushSynced(replica);
     this.beginSync(host);
-    // A disk that is slow no longer has just synced the rest at once.
-    for (const replica of replicas) this.letGo(replica);
+    // If the disk is no longer slow, `beginSync` has just synced the rest instantly.
+    for (const replica of replicas) this.flushSynced(replica);
   }
 
   crash(host: number): void {
@@ -200,12 +206,14 @@ export class Replicas implements HostPort {
       if (!replica.up) continue;
       this.timers.cancelAll(replica);
       const lost = replica.crash();
-      this.mail.forget(replica.slot);
-      for (const observer of core.audience.crashed) observer.crashed(core.now, replica.slot, lost);
+      this.transport.forget(replica.slot);
+      for (const observer of core.subscribers.crashed)
+        observer.crashed(core.now, replica.slot, lost);
     }
-    // What waited for a paused host finds it down.
-    for (const item of this.gate.drain(host)) if (item instanceof Transit) this.receiveLate(item);
-    for (const transit of this.intakes[host]?.clear() ?? []) {
+    // The backlog of a paused host now arrives at a crashed one.
+    for (const item of this.deliveryFilter.drain(host))
+      if (item instanceof Transit) this.receiveLate(item);
+    for (const transit of this.hostQueues[host]?.clear() ?? []) {
       this.outbox.refuse(this.all[transit.to]!, transit, 'down');
     }
   }
@@ -215,39 +223,39 @@ export class Replicas implements HostPort {
     for (const replica of this.byHost[host]!) if (!replica.up) this.boot(replica);
   }
 
-  /** From now on the host's replicas take nothing in and no timer fires; their state stays. */
+  /** Pauses a host: its replicas keep their state but process no messages or timers. */
   pause(host: number): void {
     const { core } = this;
     core.traced(TRACED.pause, host);
     for (const replica of this.byHost[host]!) {
       if (!replica.up || replica.paused) continue;
       replica.paused = true;
-      for (const observer of core.audience.paused) observer.paused(core.now, replica.slot);
+      for (const observer of core.subscribers.paused) observer.paused(core.now, replica.slot);
     }
-    // Simplified: what it was working on is begun anew once it goes on, before all that comes now.
-    for (const transit of this.intakes[host]?.clear() ?? []) {
-      this.gate.admits(transit, -1, this.all[transit.to]!);
+    // Simplification: queued work restarts from scratch on resume, ahead of later arrivals.
+    for (const transit of this.hostQueues[host]?.clear() ?? []) {
+      this.deliveryFilter.admits(transit, -1, this.all[transit.to]!);
     }
   }
 
-  /** The host goes on: what the disk has finished leaves, then all that waited comes in, in order. */
+  /** Resumes a host: sends the effects synced meanwhile, then processes the backlog in order. */
   resume(host: number): void {
     const { core } = this;
     core.traced(TRACED.resume, host);
     for (const replica of this.byHost[host]!) {
       if (!replica.paused) continue;
       replica.paused = false;
-      for (const observer of core.audience.resumed) observer.resumed(core.now, replica.slot);
+      for (const observer of core.subscribers.resumed) observer.resumed(core.now, replica.slot);
       this.catchUp(replica);
-      this.letGo(replica);
+      this.flushSynced(replica);
     }
-    for (const item of this.gate.drain(host)) {
+    for (const item of this.deliveryFilter.drain(host)) {
       if (item instanceof Transit) this.receiveLate(item);
       else this.fireLate(item);
     }
   }
 
-  /** An operator tells every replica of a service that can hear who shall decide from now on. */
+  /** Sends a new voting membership to every running replica of a service, as an operator would. */
   configure(service: number, members: readonly ReplicaId[]): void {
     const { now } = this.core;
     for (const replica of this.all) {
@@ -259,65 +267,65 @@ export class Replicas implements HostPort {
     }
   }
 
-  /**
-   * Each replica of a service acts by itself: now, or once it is up and not paused. True if another
-   * protocol answers from now on.
-   */
-  switchMode({ service, protocol, succeed }: SwitchAct): boolean {
-    const anew = this.protocols[service] !== protocol.name;
+  /** Switches each replica of a service, now or once it is up and not paused. Returns true if the protocol changes. */
+  switchMode({ service, protocol, succeed }: SwitchIntervention): boolean {
+    const protocolChanged = this.protocols[service] !== protocol.name;
     this.protocols[service] = protocol.name;
-    // Not the time: messages may have left before at this very instant, and others leave below.
-    const { sent } = this.mail;
+    // Use the message id as the boundary, not the time: both old and new messages can leave at this instant.
+    const { sent } = this.transport;
     for (const replica of this.all) {
       if (replica.service !== service) continue;
-      if (anew) {
+      if (protocolChanged) {
         replica.since = sent;
         replica.outdated = true;
       }
       replica.missed = [...replica.missed, succeed];
       this.catchUp(replica);
     }
-    return anew;
+    return protocolChanged;
   }
 
-  /** What a live replica has missed of the switches happens now. */
+  /** Applies the mode switches that a running replica has missed. */
   private catchUp(replica: Replica): void {
     if (replica.paused || !replica.catchUp()) return;
     this.timers.cancelAll(replica);
     this.begin(replica, timerCause(replica.slot, SWITCH, this.core.now));
   }
 
-  /** The host's clock shows the true time plus `offset` from now on. */
+  /** Sets the host's clock to true time plus `offset`. */
   skew(host: number, offset: Micros): void {
     this.core.traced(TRACED.skew, host);
     this.core.trace.whole(offset);
     for (const replica of this.byHost[host]!) replica.clockOffset = offset;
   }
 
-  /** Syncs that begin from now on take `extra` micros more. */
+  /** Adds `extra` microseconds to every sync that starts from now on. */
   slowDisk(host: number, extra: Micros): void {
     this.disks[host]!.extra = extra;
   }
 
-  /** Added to every sync of a host's disk, in micros. */
+  /** Microseconds added to each sync of a host's disk. */
   diskExtra(host: number): Micros {
     return this.disks[host]!.extra;
   }
 
-  /** Delivers the messages that are no longer held, in the order in which they arrived. */
+  /** Delivers the messages that are no longer held, in arrival order. */
   releaseHeld(): void {
-    const free = this.gate.release(({ from, to }) => [this.all[from]!.host, this.all[to]!.host]);
+    const free = this.deliveryFilter.release(({ from, to }) => [
+      this.all[from]!.host,
+      this.all[to]!.host,
+    ]);
     for (const transit of free) this.receiveLate(transit);
   }
 
-  /** A message that had to wait arrives now, if nothing else stands in its way. */
+  /** Retries the arrival of a message that had to wait. */
   private receiveLate(transit: Transit): void {
     transit.fate = 'flying';
     transit.dueAt = this.core.now;
     this.receive(transit);
   }
 
-  /** A timer that ran out meanwhile; what came in before it may have set it anew. */
+  /** Fires a timer that expired during a pause, unless an earlier backlog item has reset it. */
   private fireLate({ timer: named, deadline }: DueTimer): void {
     const timer = this.timers.fire(named, deadline, this.all);
     if (timer) this.timeout(this.all[timer.replica]!, timer);
@@ -330,7 +338,7 @@ export class Replicas implements HostPort {
     if (max > min) {
       const hash = timers.hash(timer);
       const draw = core.draws.uniform(TIMEOUT, replica.slot, hash, 0, 0, cause, index);
-      wait = between(min, max, draw);
+      wait = uniformInteger(min, max, draw);
     }
     timers.set(timer, core.now + this.clocks.trueSpan(replica, wait), this.queueTimer);
   }
@@ -343,11 +351,8 @@ export class Replicas implements HostPort {
     return this.disks[host]!.takesNoTime;
   }
 
-  /**
-   * Effects whose records are on the disk by now leave, and the replica hears of what it wanted to hear
-   * of, unless its process is paused.
-   */
-  private letGo(replica: Replica): void {
+  /** Sends the effects whose records are now durable and delivers the `synced` input. Does nothing while paused. */
+  private flushSynced(replica: Replica): void {
     if (replica.paused) return;
     if (replica.held.length > 0) {
       for (const transit of replica.release()) this.outbox.leave(replica, transit);
@@ -366,10 +371,10 @@ export class Replicas implements HostPort {
     replica.step(input, effects);
     core.stepped(replica.slot, input);
     if (replica.unsynced) this.wantSync(replica);
-    for (let i = 0; i < effects.count; i++) this.carryOut(replica, effects.list[i]!);
+    for (let i = 0; i < effects.count; i++) this.applyEffect(replica, effects.list[i]!);
   }
 
-  private carryOut(replica: Replica, effect: Transit | Note): void {
+  private applyEffect(replica: Replica, effect: Transit | Note): void {
     const { core } = this;
     if (!(effect instanceof Transit)) {
       core.noted(replica.slot, effect);
@@ -386,7 +391,7 @@ export class Replicas implements HostPort {
     if (at !== null) this.core.schedule(at, EVENT.lazySync, replica.slot);
   }
 
-  /** The interval of a periodic commit log is over. */
+  /** Handles the end of a periodic commit log's interval. */
   lazySyncEvent(slot: number): void {
     const replica = this.all[slot]!;
     if (replica.lazySync(this.core.now)) this.beginSync(replica.host);

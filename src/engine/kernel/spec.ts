@@ -1,6 +1,6 @@
-/** What a kernel is made from: a scenario with every name resolved to an index. */
+/** The kernel's input: a scenario with every name resolved to an index. */
 import type {
-  Answering,
+  ProtocolInfo,
   ClientId,
   MessageClass,
   Micros,
@@ -10,22 +10,22 @@ import type {
   ReplicaId,
 } from '../model.ts';
 import type { Delay } from './delay.ts';
-import type { Drawn, Draws } from './draws.ts';
+import type { RecordedDraw, KeyedRandom } from './random.ts';
 import type { CallsFor } from './calls.ts';
 import type { InterceptionFor } from './interception.ts';
 import type { HostPair } from './pairs.ts';
-import type { ClientPort, Observer, ReplicaView, Slot, TouchDeed } from './ports.ts';
+import type { ClientPort, Observer, ReplicaView, Slot, InterceptAction } from './ports.ts';
 import type { StreamsFor } from './streams.ts';
 import type { Trace } from './trace.ts';
 import type { Transit } from './transit.ts';
 
 export interface ReplicaSpec {
-  /** Index of its host. A host runs at most one replica of each service. */
+  /** Index of the replica's host. A host runs at most one replica of each service. */
   readonly host: number;
   readonly config: object;
-  /** Records that nobody waits for are synced this long after the first of them; 0 = at once. */
+  /** Delay before syncing records that nothing waits for, from the first of them; 0 syncs at once. */
   readonly syncInterval?: Micros;
-  /** How long its host works on one input; absent or 0 = no time at all. */
+  /** Service time per input; absent or 0 means instantaneous. */
   readonly serviceMicros?: Micros;
 }
 
@@ -37,41 +37,41 @@ export interface ServiceSpec {
 
 export interface HostSpec {
   readonly site: number;
-  /** Time of one group commit; null = records are synced at once. */
+  /** Duration of one group commit; null syncs instantly. */
   readonly disk: Delay | null;
-  /** What its clock shows beyond the true time. */
+  /** Offset of the host's clock from true time. */
   readonly clockOffset: Micros;
-  /** Micros that its clock gains in a true second (negative: loses); absent or 0 = it keeps time. */
+  /** Microseconds that the clock gains per true second (negative: loses). Defaults to 0. */
   readonly clockDrift?: number;
-  /** How many inputs may wait for a replica that takes time; default 32. */
+  /** Capacity of the input queue for replicas with a service time. Defaults to 32. */
   readonly queue?: number;
 }
 
-/** How a client reaches its site. */
+/** A client's access link: its site and the latency to it. */
 export interface AccessSpec {
   readonly site: number;
   readonly delay: Delay;
 }
 
-/** What a replica is from a switch on. */
+/** A replica's protocol and configuration after a mode switch. */
 export interface Successor {
   readonly protocol: Protocol<ProtocolTypes>;
   readonly config: object;
   readonly syncInterval: Micros;
-  /** What its disk has from then on, made of what it was; null: the same protocol, its state stays. */
+  /** The new journal, converted from the old state. Null keeps the current protocol and state. */
   readonly journal: readonly { readonly kind: string }[] | null;
 }
 
-/** Makes a replica's successor of a live replica; null: it stays what it is. */
-export type Succeed = (was: ReplicaView) => Successor | null;
+/** Computes a live replica's configuration after a mode switch; null leaves it unchanged. */
+export type ModeTransition = (was: ReplicaView) => Successor | null;
 
-/** A scenario's or a hand's intervention, resolved. `act` goes to `ClientPort.act` as it is. */
+/** A scripted or user intervention with names resolved. `act` is passed unchanged to `ClientPort.act`. */
 export type ResolvedIntervention =
   | {
       readonly kind: 'cut';
       readonly at: Micros;
       readonly fibres: readonly number[];
-      /** Per mille from end a, per fibre; default 500. */
+      /** Position of the cut on each link, in per mille from end a. Defaults to 500. */
       readonly where?: readonly number[];
     }
   | { readonly kind: 'heal'; readonly at: Micros; readonly fibres: readonly number[] }
@@ -93,7 +93,7 @@ export type ResolvedIntervention =
       readonly kind: 'set';
       readonly at: Micros;
       readonly what: 'loss' | 'extra' | 'disk';
-      /** Index of the fibre, or of the host for `disk`. */
+      /** Index of the link, or of the host for `disk`. */
       readonly index: number;
       readonly value: number;
     }
@@ -109,13 +109,13 @@ export type ResolvedIntervention =
       readonly client: ClientId;
       readonly slot: Slot;
       readonly replica: ReplicaId;
-      /** Index of the site where it is from now on. */
+      /** Index of the client's new site. */
       readonly place: number;
     }
   | {
       readonly kind: 'members';
       readonly at: Micros;
-      /** Index of the service, and which of its replicas shall decide. */
+      /** Index of the service, and its new voting members. */
       readonly service: number;
       readonly members: readonly ReplicaId[];
     }
@@ -123,11 +123,11 @@ export type ResolvedIntervention =
       readonly kind: 'switch';
       readonly at: Micros;
       readonly service: number;
-      /** Its name, for the trace. */
+      /** The mode's name, for the trace. */
       readonly mode: string;
-      /** Which answers from then on. */
-      readonly protocol: Answering;
-      readonly succeed: Succeed;
+      /** The protocol after the switch. */
+      readonly protocol: ProtocolInfo;
+      readonly succeed: ModeTransition;
     }
   | {
       readonly kind: 'invoke';
@@ -135,90 +135,95 @@ export type ResolvedIntervention =
       readonly client: ClientId;
       readonly act: unknown;
     }
-  | MessageAct
-  | AnswerAct;
+  | ResolvedMessageIntervention
+  | ResolvedAnswerIntervention;
 
-/** A person answers a client's next request. */
-export interface AnswerAct {
+/** Intervention in which the user replies to a client's next request. */
+export interface ResolvedAnswerIntervention {
   readonly kind: 'answer';
   readonly at: Micros;
   readonly client: ClientId;
-  /** The number that a read is told; null: whatever is asked for is refused. */
+  /** The value returned to the next read. Null fails the next request of any kind. */
   readonly tells: number | null;
 }
 
-/** What a hand does to one message, and to which: as a scenario names it. */
-export interface MessageAct {
+/** An intervention on a single message, with the fields that identify the message in a scenario. */
+export interface ResolvedMessageIntervention {
   readonly kind: 'message';
   readonly at: Micros;
-  readonly deed: TouchDeed;
+  readonly deed: InterceptAction;
   readonly messageClass: MessageClass;
-  /** Null: it travels between a client and its replica. */
+  /** Sending and receiving host; null for a message between a client and a replica. */
   readonly hosts: HostPair | null;
-  /** Passed on for a client between two hosts. */
+  /** True for a message forwarded between two hosts on behalf of a client. */
   readonly relayed: boolean;
-  /** 0 = no operation. */
+  /** The operation that the message serves; 0 for none. */
   readonly serves: OperationId;
-  /** Of those alike that are on their way now, in the order in which they left. */
+  /** Index among the matching messages currently in flight, in send order. */
   readonly nth: number;
-  /** The end of a hold, which the kernel plans: `nth` is the message's number. */
+  /** Set on the release that the kernel schedules to end a hold. `nth` is then the message id. */
   readonly isOwn?: true;
-  /** How long it is held; Infinity = until it is released. */
+  /** How long to hold the message; Infinity means until released. */
   readonly duration: Micros;
 }
 
-/** A fibre as it is now, its cuts apart. */
+/** A link's current condition, ignoring cuts. */
 export interface FibreCondition {
-  /** Probability that a message entering it is lost, a storm's share not counted. */
+  /** Probability that a message entering the link is lost, excluding storm losses. */
   readonly loss: number;
-  /** Micros added to every crossing. */
+  /** Extra latency per crossing, in microseconds. */
   readonly extra: Micros;
-  /** When the storm over it ends; null = none. */
+  /** End time of the current storm, or null. */
   readonly stormUntil: Micros | null;
 }
 
 /**
- * What carries messages. Methods that take `flying` change the route, `dueAt` and `doom` of the
- * messages concerned; the kernel then carries out what changed. Places in `flying` may be empty.
+ * The network model. Methods that take `flying` (which may have holes) update the route, `dueAt` and `doom` of
+ * affected messages; the kernel then acts on those changes.
  */
 export interface Network {
   readonly detectionDelay: Micros;
-  /** By fibre: per mille position of the cut from end a, or -1 when whole. */
+  /** For each link, the position of its cut in per mille from end a, or -1 if it is intact. */
   readonly cuts: readonly number[];
-  /** Fixes the route of a message that leaves now, and foresees its end. */
-  send(now: Micros, transit: Transit, draws: Draws): void;
-  /** Whether a message that has just left arrives twice. */
-  duplicates(transit: Transit, draws: Draws): boolean;
-  /** Cuts a fibre; messages on it die now. False if it was cut already. */
+  /** Routes a message sent at `now` and determines its arrival time or loss. */
+  send(now: Micros, transit: Transit, draws: KeyedRandom): void;
+  /** True if this newly sent message is duplicated. */
+  duplicates(transit: Transit, draws: KeyedRandom): boolean;
+  /** Cuts a link, dropping the messages on it. Returns false if it was already cut. */
   cut(
     now: Micros,
     fibre: number,
     where: number,
     flying: readonly (Transit | undefined)[],
-    draws: Draws,
+    draws: KeyedRandom,
   ): boolean;
-  /** False if the fibre was whole. */
-  heal(now: Micros, fibre: number, flying: readonly (Transit | undefined)[], draws: Draws): boolean;
-  /** Called `detectionDelay` after each change: routing tables learn of what has lasted that long. */
-  updateTables(now: Micros, flying: readonly (Transit | undefined)[], draws: Draws): void;
-  /** From now on a fibre loses that share of what enters it / takes that many micros longer. */
+  /** Heals a link. Returns false if it was not cut. */
+  heal(
+    now: Micros,
+    fibre: number,
+    flying: readonly (Transit | undefined)[],
+    draws: KeyedRandom,
+  ): boolean;
+  /** Called `detectionDelay` after each change, so that routing reflects changes that have lasted that long. */
+  updateTables(now: Micros, flying: readonly (Transit | undefined)[], draws: KeyedRandom): void;
+  /** Sets a link's loss probability (`loss`) or extra latency in microseconds (`extra`). */
   set(
     now: Micros,
     fibre: number,
     what: 'loss' | 'extra',
     value: number,
     flying: readonly (Transit | undefined)[],
-    draws: Draws,
+    draws: KeyedRandom,
   ): void;
-  /** A storm over a fibre, from now until `until`. */
+  /** Starts a storm on a link, lasting until `until`. */
   storm(
     now: Micros,
     fibre: number,
     until: Micros,
     flying: readonly (Transit | undefined)[],
-    draws: Draws,
+    draws: KeyedRandom,
   ): void;
-  /** What a message that entered a fibre now would meet. */
+  /** The loss, extra delay and storm that a message entering the link now would meet. */
   condition(now: Micros, fibre: number): FibreCondition;
   clone(): Network;
 }
@@ -228,20 +233,20 @@ export interface KernelSpec {
   readonly services: readonly ServiceSpec[];
   readonly hosts: readonly HostSpec[];
   readonly network: Network;
-  /** Messages travel in streams, as over TCP: what the weather takes is sent again. Absent: as datagrams. */
+  /** If set, randomly lost messages are retransmitted as in TCP. Otherwise messages are datagrams. */
   readonly streams?: StreamsFor;
-  /** Needed where a hand touches single messages. */
+  /** Required for interventions on single messages. */
   readonly interception?: InterceptionFor;
-  /** Needed where services call each other. */
+  /** Required if services call each other. */
   readonly calls?: CallsFor;
   readonly clients: ClientPort;
-  /** By client. */
+  /** Access links, indexed by client. */
   readonly access: readonly AccessSpec[];
   readonly observers: readonly Observer[];
-  /** Scripted acts; `at` > 0. Equal instants act in list order. */
+  /** Scripted interventions, with `at` > 0. Ties run in list order. */
   readonly interventions: readonly ResolvedIntervention[];
-  /** Sees every draw; for tests. */
-  readonly recorder?: (drawn: Drawn) => void;
-  /** In place of a new one. */
+  /** Called with every random draw, for tests. */
+  readonly recorder?: (drawn: RecordedDraw) => void;
+  /** A trace to use instead of a new one. */
   readonly trace?: Trace;
 }

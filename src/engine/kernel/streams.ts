@@ -1,44 +1,43 @@
 /**
- * What TCP does for messages that the weather takes. All that one end sends another is one connection:
+ * TCP-like retransmission of randomly lost messages, with one connection per sender and receiver.
+ * - A lost message is resent after a round trip plus 200 ms (RFC 6298 with Linux's minimum), doubling with each
+ * timeout.
+ * - If a later message arrives, the receiver reports the gap and the sender resends early (RFC 8985, RACK).
+ * - Later messages wait at the receiver until the gap is closed.
  *
- *   lost                 its sender sends it again once its time is over: a round trip and 200 ms at first
- *                        (RFC 6298, with the least time of Linux), twice as long after each time-out
- *   a later one arrives  the receiver tells of the gap, and the sender waits no longer (RFC 8985, RACK)
- *   sent after it        waits at the receiver until the gap is closed: TCP delivers in order
+ * Messages lost to cuts, blocks or the sender's crash are not resent. Costs nothing while no message is lost.
  *
- * Cuts and blocks are no weather: what dies there is dead, and so is what a machine that crashes had yet to
- * send again. Nothing here is looked at while no message is lost.
- * Simplified: word of a gap is never lost itself, no packet waits for a window, a phone that has moved
- * meanwhile sends again from where it was, and what had come before a cut closed the gap for good is handed
- * on. A tail loss probe for a lonely packet would come no sooner than the time-out (RFC 8985, 7.2).
+ * Simplifications: gap reports are never lost, there is no window, a client that has moved resends from its old
+ * site, and buffered messages are delivered when a cut makes a gap permanent. A tail loss probe for a single
+ * packet would come no sooner than the timeout (RFC 8985, 7.2).
  */
 import type { Micros } from '../model.ts';
 import type { Core } from './core.ts';
-import { mix } from './draws.ts';
+import { mixHash } from './random.ts';
 import type { InFlight } from './in-flight.ts';
 import type { Network } from './spec.ts';
 import type { Transit } from './transit.ts';
 
-/** Linux adds the variance to the round trip, and takes it for no less (TCP_RTO_MIN). */
+/** Minimum variance term that Linux adds to the round trip time (TCP_RTO_MIN). */
 const LEAST_VARIANCE: Micros = 200_000;
-/** A connection on which nothing comes through for that long is given up, with the message (as in etcd). */
-const PATIENCE: Micros = 5_000_000;
-/** Tells the weather of a packet from that of those before it. */
+/** After this long without progress, the connection and its message are abandoned (as in etcd). */
+const CONNECTION_TIMEOUT: Micros = 5_000_000;
+/** Salt that gives each retransmission different random draws. */
 const RESENT = 0x7c;
 
-/** What the kernel's mail does for it. */
+/** The parts of the transport that retransmission uses. */
 export interface StreamPort {
   readonly network: Network;
   readonly inFlight: InFlight;
-  /** Queues the end of a message that has another one now. */
+  /** Schedules a message's new arrival or loss time. */
   enqueue(transit: Transit, place: number): void;
-  /** A packet is gone; its message leaves again. */
+  /** Records a lost packet whose message will be retransmitted. */
   lose(packet: Transit, message: Transit): void;
 }
 
 /**
- * Places of messages on one connection: those that have not come through, because they were lost or are only
- * now let in; and those that wait for a lost one.
+ * In-flight slots of one connection's messages. `missing`: lost, or released but not yet delivered. `behind`:
+ * waiting for a missing one.
  */
 interface Gaps {
   readonly missing: readonly number[];
@@ -46,7 +45,7 @@ interface Gaps {
 }
 const NONE: Gaps = { missing: [], behind: [] };
 
-/** More than there are clients and replicas. */
+/** Upper bound on clients plus replicas, used to pack a connection into one number. */
 const ENDS = 2 ** 20;
 const connectionOf = ({ from, to }: Transit): number => from * ENDS + to;
 
@@ -55,7 +54,7 @@ export type StreamsFor = (core: Core, port: StreamPort) => Streams;
 export class Streams {
   private readonly core: Core;
   private readonly port: StreamPort;
-  /** By connection; only where something is missing. */
+  /** By connection; only connections with a missing message have an entry. */
   private readonly gaps: Map<number, Gaps>;
 
   constructor(core: Core, port: StreamPort, gaps?: ReadonlyMap<number, Gaps>) {
@@ -68,8 +67,8 @@ export class Streams {
     return new Streams(core, port, this.gaps);
   }
 
-  /** A message came to what was its end. True: it will leave again, or it waits here for an earlier one. */
-  keeps(transit: Transit, place: number): boolean {
+  /** Called on a message's arrival or loss. True if it will be resent or must wait for an earlier message. */
+  defers(transit: Transit, place: number): boolean {
     if (transit.doom !== null) {
       return transit.doom.why === 'loss' && this.sendAgain(transit, place);
     }
@@ -83,7 +82,7 @@ export class Streams {
     return transit.waits;
   }
 
-  /** A message has come through, or never will: what has waited for it alone comes in now, in order. */
+  /** Called once a message is delivered or finally lost. Releases, in order, those that waited only for it. */
   close(transit: Transit): void {
     const connection = connectionOf(transit);
     const gaps = this.gaps.get(connection);
@@ -115,11 +114,18 @@ export class Streams {
     const { losses, since } = resent ?? { losses: 0, since: sentAt };
     const timeouts = resent ? resent.timeouts + (resent.runsOutAt === sentAt ? 1 : 0) : 0;
     const runsOutAt = sentAt + (2 * (dueAt - sentAt) + LEAST_VARIANCE) * 2 ** timeouts;
-    if (runsOutAt > since + PATIENCE) return false;
+    if (runsOutAt > since + CONNECTION_TIMEOUT) return false;
     const packet = transit.clone();
     if (resent === null) this.open(connectionOf(transit), place);
-    const weather = mix(transit.index, RESENT + losses);
-    transit.resent = { losses: losses + 1, since, lastLeft: sentAt, timeouts, runsOutAt, weather };
+    const drawIndex = mixHash(transit.index, RESENT + losses);
+    transit.resent = {
+      losses: losses + 1,
+      since,
+      lastLeft: sentAt,
+      timeouts,
+      runsOutAt,
+      weather: drawIndex,
+    };
     this.leave(transit, place, runsOutAt);
     this.port.lose(packet, transit);
     return true;
@@ -130,24 +136,24 @@ export class Streams {
     this.gaps.set(connection, { missing: [...missing, place], behind });
   }
 
-  /** Whether a message that was sent before this one is still missing; if so, its sender hears of it. */
+  /** True if an earlier message is still missing, in which case the gap is reported to the sender. */
   private isBehind(transit: Transit, { missing }: Gaps): boolean {
     const { places } = this.port.inFlight;
     const earlier = missing.filter((place) => places[place]!.id < transit.id);
-    for (const place of earlier) this.tellOfGap(places[place]!, place, transit);
+    for (const place of earlier) this.reportGap(places[place]!, place, transit);
     return earlier.length > 0;
   }
 
   /**
-   * A packet that was overtaken leaves again once word of the later one has come back, and no sooner than a
-   * round trip and a quarter after it left: packets may only have changed places (RFC 8985, 6.2).
+   * Resends an overtaken packet when the gap report returns, but no sooner than 1.25 round trips after it was
+   * sent, to allow for reordering (RFC 8985, 6.2).
    */
-  private tellOfGap(lost: Transit, place: number, later: Transit): void {
+  private reportGap(lost: Transit, place: number, later: Transit): void {
     if (!lost.resent || later.sentAt < lost.resent.lastLeft) return;
     const { lastLeft } = lost.resent;
-    const way = later.dueAt - later.sentAt;
-    const told = Math.max(this.core.now + way, lastLeft + Math.ceil(2.5 * way));
-    if (told < lost.sentAt) this.leave(lost, place, told);
+    const oneWayDelay = later.dueAt - later.sentAt;
+    const resendAt = Math.max(this.core.now + oneWayDelay, lastLeft + Math.ceil(2.5 * oneWayDelay));
+    if (resendAt < lost.sentAt) this.leave(lost, place, resendAt);
   }
 
   private leave(transit: Transit, place: number, at: Micros): void {

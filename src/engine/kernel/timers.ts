@@ -1,30 +1,29 @@
 /**
- * Named timers of replicas, lazily: setting a timer later than before costs no queue operation. The
- * event queued for it rings early, finds the deadline moved, and is queued again.
+ * Replicas' named timers. Postponing a timer costs no queue operation: its event fires early, sees the new
+ * deadline and is requeued.
  *
- * A timer named `kind/identity` serves one operation and is forgotten once it is idle; others keep
- * the count of their firings for the run.
+ * A timer named `kind/identity` belongs to one operation and is deleted once idle; others keep their firing count
+ * for the whole run.
  */
 import type { Micros } from '../model.ts';
-import { hashText } from './draws.ts';
+import { hashText } from './random.ts';
 import type { Replica } from './replica.ts';
 
 interface Timer {
   readonly replica: number;
   readonly name: string;
-  /** Of its name, once somebody has asked: most that serve one operation are cancelled before. */
+  /** Hash of the name, computed lazily, since most per-operation timers never need it. */
   hash: number | null;
   readonly passing: boolean;
-  /** Infinity = not set. */
+  /** Infinity if the timer is not set. */
   deadline: Micros;
-  /** Instant of the queued event that counts; Infinity = none. */
+  /** Time of the timer's current queued event; Infinity if none. */
   queuedAt: Micros;
-  /** Queued events that name this timer. */
+  /** Number of queued events for this timer, including stale ones. */
   queued: number;
   firings: number;
 }
 
-/** A timer that fires now. */
 export type FiredTimer = Readonly<Pick<Timer, 'replica' | 'name' | 'firings'>>;
 export type QueueTimer = (at: Micros, timer: number) => void;
 
@@ -32,7 +31,7 @@ export class Timers {
   private timers: (Timer | undefined)[] = [];
   private free: number[] = [];
 
-  /** Index of a replica's timer, which is made if there is none. Whoever asks sets it. */
+  /** Index of a replica's timer, created if necessary. The caller must then set it. */
   of(replica: Replica, name: string): number {
     return replica.timers.get(name) ?? this.create(replica, name);
   }
@@ -43,7 +42,7 @@ export class Timers {
     return (timer.hash ??= hashText(timer.name));
   }
 
-  /** Sets a timer, queueing an event if none would ring in time. */
+  /** Sets a timer, queueing an event unless one already fires by the deadline. */
   set(index: number, deadline: Micros, queue: QueueTimer): void {
     const timer = this.timers[index]!;
     timer.deadline = deadline;
@@ -62,8 +61,8 @@ export class Timers {
   }
 
   /**
-   * An event rang: the timer that fires now, or null (void, cancelled, or set to later). That of a
-   * paused replica stays due: `fire` it later.
+   * Handles a timer event. Returns the timer if it fires, or null if stale, cancelled or postponed. A paused
+   * replica's timer stays due; call `fire` for it later.
    */
   ring(
     now: Micros,
@@ -86,7 +85,7 @@ export class Timers {
     return null;
   }
 
-  /** The timer that was due at `deadline`, unless it has been set anew, cancelled or forgotten since. */
+  /** Fires the timer that was due at `deadline`. Returns null if it has since been reset, cancelled or deleted. */
   fire(index: number, deadline: Micros, replicas: readonly Replica[]): FiredTimer | null {
     const timer = this.timers[index];
     if (timer?.deadline !== deadline) return null;

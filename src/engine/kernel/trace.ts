@@ -1,13 +1,13 @@
 /**
- * The rolling trace hash over (time, kind, entities, payload integers) of every event, readable at any
- * moment. Notes, frames and meters are not in it.
+ * The trace hash: a rolling hash over every event's time, kind, entities and payload integers, readable at any
+ * moment. Notes, frames and meters are not hashed.
  */
 import type { Micros } from '../model.ts';
-import { hashText, mix, upper } from './draws.ts';
-import { isClientLeg } from './letters.ts';
+import { hashText, mixHash, upper } from './random.ts';
+import { isClientLeg } from './envelopes.ts';
 import type { Transit } from './transit.ts';
 
-/** What an event is, in the trace. Numbers are part of every golden hash: only ever append. */
+/** Event kind codes in the trace hash. Append only: every golden hash depends on them. */
 export const TRACED = {
   started: 1,
   delivered: 2,
@@ -37,16 +37,19 @@ export const TRACED = {
   answer: 26,
 } as const;
 
-/** Kinds and keys are few; digests are not worth remembering. */
-const TEXTS_KEPT = 4096;
+/** Size limit of the string hash cache: enough for message kinds and keys, not for digests. */
+const MAX_CACHED_STRINGS = 4096;
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** What is about to be mixed; empty between two calls of a trace. One loop over all of an event is far less code. */
+/**
+ * Size of the scratch buffer of words to hash, which is empty between Trace calls. Buffering lets one loop hash a
+ * whole event, with far less code.
+ */
 const WORDS = 128;
 const words = new Int32Array(WORDS);
 
-/** Writes a whole number of up to 53 bits as one word or two; returns where the next goes. */
+/** Buffers an integer of up to 53 bits as one or two words. Returns the next free index. */
 function put(at: number, x: number): number {
   words[at] = x;
   if ((x | 0) === x) return at + 1;
@@ -55,9 +58,9 @@ function put(at: number, x: number): number {
 }
 
 export class Trace {
-  /** Low and high. As fields they would be kept in floating point, and converted twice for each number. */
-  private readonly lanes = Int32Array.of(0x243f6a88, 0x85a308d3);
-  /** Hashes of texts met before; shared by clones. */
+  /** Low and high halves of the hash. Plain fields would be stored as floats and converted twice for each number. */
+  private readonly halves = Int32Array.of(0x243f6a88, 0x85a308d3);
+  /** Cache of string hashes, shared by clones. */
   private readonly texts: Map<string, number>;
 
   constructor(texts = new Map<string, number>()) {
@@ -71,7 +74,7 @@ export class Trace {
     this.fold(end + 1);
   }
 
-  /** The event of a message that ends, and what it is. `numbers`: of its own fields, where they are at hand. */
+  /** Hashes a message's delivery or loss. `numbers`: the payload's numeric fields, if precomputed. */
   message(time: Micros, kind: number, transit: Transit, numbers: readonly number[] | null): void {
     const { carries, payload } = transit;
     words[0] = kind;
@@ -83,20 +86,20 @@ export class Trace {
     words[end + 4] = this.hashOf(transit.kind);
     end = put(put(end + 5, transit.serves), transit.reason.cause);
     if (carries.length > 0) end = this.putAll(end, carries);
-    // A replica's state shows in its own fields; of clients the trace keeps every word.
+    // Client messages are hashed in full. For replica messages, top-level numbers are enough.
     if (numbers) end = this.putAll(end, numbers);
     else if (isClientLeg(transit)) end = this.putDeeply(end, payload);
     else end = this.putNumbers(end, payload as Fields);
     this.fold(end);
   }
 
-  /** Mixes a 32-bit integer. */
+  /** Hashes a 32-bit integer. */
   integer(x: number): void {
     words[0] = x;
     this.fold(1);
   }
 
-  /** Mixes a whole number of up to 53 bits. */
+  /** Hashes an integer of up to 53 bits. */
   whole(x: number): void {
     this.fold(put(0, x));
   }
@@ -105,14 +108,14 @@ export class Trace {
     this.integer(this.hashOf(text));
   }
 
-  /** Mixes a plain value with all that it contains: numbers first, then what else there is. */
+  /** Hashes plain data recursively: at each level numbers first, then the other values. */
   deeply(value: unknown): void {
     this.fold(this.putDeeply(0, value));
   }
 
-  /** Mixes the first `end` words into both lanes. */
+  /** Mixes the first `end` buffered words into both halves of the hash. */
   protected fold(end: number): void {
-    const { lanes } = this;
+    const { halves: lanes } = this;
     let low = lanes[0]!;
     let high = lanes[1]!;
     for (let i = 0; i < end; i++) {
@@ -126,8 +129,8 @@ export class Trace {
     lanes[1] = high;
   }
 
-  /** Where the next number has room. */
-  private room(end: number): number {
+  /** Flushes the buffer if it is nearly full. Returns the index for the next number. */
+  private flushIfFull(end: number): number {
     if (end < WORDS - 2) return end;
     this.fold(end);
     return 0;
@@ -137,36 +140,36 @@ export class Trace {
     let hash = this.texts.get(text);
     if (hash === undefined) {
       hash = hashText(text);
-      if (this.texts.size < TEXTS_KEPT) this.texts.set(text, hash);
+      if (this.texts.size < MAX_CACHED_STRINGS) this.texts.set(text, hash);
     }
     return hash;
   }
 
   private putAll(from: number, numbers: readonly number[]): number {
     let end = from;
-    for (let i = 0; i < numbers.length; i++) end = put(this.room(end), numbers[i]!);
+    for (let i = 0; i < numbers.length; i++) end = put(this.flushIfFull(end), numbers[i]!);
     return end;
   }
 
-  /** The numbers among the own fields of plain data, in the order in which the code writes them. */
+  /** Buffers an object's top-level numbers and `true` flags, in property order. */
   private putNumbers(from: number, fields: Fields): number {
     let end = from;
     for (const name in fields) {
       const field = fields[name];
-      if (typeof field === 'number') end = put(this.room(end), field);
-      else if (field === true) end = put(this.room(end), 1);
+      if (typeof field === 'number') end = put(this.flushIfFull(end), field);
+      else if (field === true) end = put(this.flushIfFull(end), 1);
     }
     return end;
   }
 
   private putDeeply(from: number, value: unknown): number {
-    if (typeof value === 'string') return put(this.room(from), this.hashOf(value));
+    if (typeof value === 'string') return put(this.flushIfFull(from), this.hashOf(value));
     if (typeof value !== 'object' || value === null) return from;
     let end = from;
     if (Array.isArray(value)) {
-      // By index: a `for in` that has met arrays is slower with objects, too.
+      // Loop by index: a `for in` that has seen arrays becomes slower for objects too.
       for (let i = 0; i < value.length; i++)
-        if (typeof value[i] === 'number') end = put(this.room(end), value[i]);
+        if (typeof value[i] === 'number') end = put(this.flushIfFull(end), value[i]);
       for (let i = 0; i < value.length; i++)
         if (typeof value[i] !== 'number') end = this.putDeeply(end, value[i]);
       return end;
@@ -175,27 +178,27 @@ export class Trace {
     end = this.putNumbers(end, fields);
     for (const name in fields) {
       const field = fields[name];
-      // What has a mark is the same wherever that is.
+      // Skip the CRDT state (`is`) if it has a `mark`: equal marks imply equal state.
       if (name === 'is' && 'mark' in fields) continue;
       if (typeof field === 'string' || typeof field === 'object') end = this.putDeeply(end, field);
     }
     return end;
   }
 
-  /** The first 32 bits of the hash, unsigned: what a link carries. */
+  /** The first 32 bits of the hash, unsigned, as stored in a share link. */
   prefixHash(): number {
-    return mix(mix(this.lanes[0]!, this.lanes[1]!), 1) >>> 0;
+    return mixHash(mixHash(this.halves[0]!, this.halves[1]!), 1) >>> 0;
   }
 
-  /** 16 hex digits. */
+  /** The full hash as 16 hex digits. */
   hash(): string {
-    const second = mix(mix(this.lanes[1]!, this.lanes[0]!), 2) >>> 0;
+    const second = mixHash(mixHash(this.halves[1]!, this.halves[0]!), 2) >>> 0;
     return hex(this.prefixHash()) + hex(second);
   }
 
   clone(): Trace {
     const copy = new Trace(this.texts);
-    copy.lanes.set(this.lanes);
+    copy.halves.set(this.halves);
     return copy;
   }
 }

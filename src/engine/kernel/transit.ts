@@ -1,44 +1,43 @@
-/** A message as the kernel and the network know it. */
 import type { MessageClass, Micros, OperationId, VersionId } from '../model.ts';
-import type { Death, Endpoint, Flight, Leg } from './ports.ts';
+import type { LossReason, Endpoint, Flight, Leg } from './ports.ts';
 
 export interface DeathRecord {
   readonly at: Micros;
-  readonly why: Death;
+  readonly why: LossReason;
   readonly fibre: number;
   readonly where: number;
 }
 
-/** Why a replica steps or a message leaves: the chain it belongs to, and its place in it. */
+/** The causal chain that a replica step or a message belongs to, and its position in the chain. */
 export interface Reason {
-  /** What started the chain: `attemptCause` or `timerCause`. */
+  /** What started the chain: an `attemptCause` or `timerCause` value. */
   readonly cause: number;
   readonly depth: number;
-  /** From which the indices of the messages that follow are derived. */
+  /** The base from which the indices of follow-up messages are derived. */
   readonly index: number;
 }
 
-/** What the transport keeps of a message that was lost and is sent again (streams.ts). */
+/** Retransmission state of a lost message (see streams.ts). */
 export interface Resent {
-  /** Its packets that were lost, and when the first and the last of them left. */
+  /** Number of lost packets. `since` and `lastLeft` are when the first and the last were sent. */
   readonly losses: number;
   readonly since: Micros;
   readonly lastLeft: Micros;
-  /** How often its time-out has run out in vain, and when it does so next. */
+  /** Number of retransmission timeouts so far. `runsOutAt` is when the next one fires. */
   readonly timeouts: number;
   readonly runsOutAt: Micros;
-  /** By what the weather of the next one is drawn, in place of the message's index. */
+  /** Replaces the message's index as the key for the next packet's random delay and loss. */
   readonly weather: number;
 }
 
-/** Tells the route of a message when somebody asks for it. */
-export interface Course {
+/** Computes a message's route on demand. */
+export interface RouteResolver {
   routeOf(transit: Transit): readonly Leg[];
 }
 
-const NOWHERE: Course = { routeOf: () => [] };
+const EMPTY_ROUTE: RouteResolver = { routeOf: () => [] };
 
-/** Numbers of the classes in weather keys and in the trace: they never change. */
+/** Message class codes. They must never change: random draws and the trace hash use them. */
 function numberOf(messageClass: MessageClass): number {
   switch (messageClass) {
     case 'request':
@@ -56,13 +55,13 @@ function numberOf(messageClass: MessageClass): number {
   }
 }
 
-/** Death of a message at an instant on a leg, at the place it has reached. */
+/** Records a message dropped on `leg` at time `at`. `where` is in thousandths of the link. */
 export function deathOn(leg: Leg, at: Micros, why: 'cut' | 'loss'): DeathRecord {
   const done = Math.floor((1000 * (at - leg.enter)) / (leg.exit - leg.enter));
   return { at, why, fibre: leg.fibre, where: leg.forward ? done : 1000 - done };
 }
 
-/** One object from the step that makes a message to its end: nothing is made more often. */
+/** A message in transit. One object serves from send to delivery, since this is the most frequent allocation. */
 export class Transit implements Flight {
   readonly service: number;
   readonly from: Endpoint;
@@ -73,41 +72,41 @@ export class Transit implements Flight {
   readonly serves: OperationId;
   readonly carries: readonly VersionId[];
   readonly reason: Reason;
-  /** Tells apart the messages of one chain that share sender, receiver and class. */
+  /** Distinguishes messages of one causal chain with the same sender, receiver and class. */
   readonly index: number;
   readonly payload: object;
-  /** Journal record of its sender that must be on the disk first, counted from the first ever. */
+  /** Absolute position of the sender's journal record that must be synced before sending. */
   readonly after: number;
-  /** In order of leaving; -1 = it has not left. */
+  /** Assigned in send order; -1 until the message is sent. */
   id = -1;
-  /** Of a message that was lost: when it leaves again, or did. */
+  /** Send time. For a lost message, the time of its next or latest retransmission. */
   sentAt: Micros = 0;
-  /** Sites the fibres of its route join. */
+  /** The sites at the two ends of the route. */
   fromSite = -1;
   toSite = -1;
-  /** Time on the access leg before and after the fibres; 0 = no such leg. */
+  /** Time on the client access leg before and after the route; 0 if there is no such leg. */
   accessBefore: Micros = 0;
   accessAfter: Micros = 0;
-  /** Its route, or who can tell it. */
-  course: readonly Leg[] | Course = NOWHERE;
-  /** Arrival, were nothing to stop it. */
+  /** The route, or a resolver that computes it on demand. */
+  course: readonly Leg[] | RouteResolver = EMPTY_ROUTE;
+  /** Arrival time, unless the message is dropped. */
   dueAt: Micros = 0;
-  /** How it will end if nothing changes: null = it arrives. */
+  /** The drop that will happen unless the network changes; null if the message will arrive. */
   doom: DeathRecord | null = null;
   fate: Flight['fate'] = 'flying';
   death: DeathRecord | null = null;
-  /** Instant of the queued event that counts; others that name this message are void. */
+  /** Time of the valid queued event for this message. Events at other times are ignored. */
   queuedAt: Micros = -1;
-  /** Queued events that name this message. */
+  /** Number of queued events that refer to this message. */
   queued = 0;
-  /** Null unless it was lost and has not come through yet. */
+  /** Null unless the message was lost and has not been delivered yet. */
   resent: Resent | null = null;
-  /** It has come, and waits for one that was sent before it. */
+  /** True if the message has arrived but is waiting for an earlier one (in-order delivery). */
   waits = false;
-  /** Its sender went down meanwhile: if it is lost, nobody sends it again. */
+  /** True if the sender has crashed since sending, so a loss is not retransmitted. */
   abandoned = false;
 
-  /** What a message is when a step makes it. One by one: an object of them would be half as large again. */
+  /** Takes separate arguments: an options object would add half again to the allocation. */
   constructor(
     service: number,
     from: Endpoint,
@@ -147,17 +146,17 @@ export class Transit implements Flight {
     return this.reason.depth;
   }
 
-  /** Tells its weather from that of others of its chain. */
+  /** Key for this message's random delay and loss, distinct within its causal chain. */
   get weather(): number {
     return this.resent === null ? this.index : this.resent.weather;
   }
 
-  /** When its fate is decided: arrival, or death on the way. */
+  /** When the message arrives or is dropped. */
   get endsAt(): Micros {
     return this.doom === null ? this.dueAt : this.doom.at;
   }
 
-  /** The same message before it has left, with another index. */
+  /** Returns an unsent copy of this message with the given index. */
   twin(index: number): Transit {
     const { service, from, to, messageClass, kind, serves, carries, reason, payload, after } = this;
     return new Transit(

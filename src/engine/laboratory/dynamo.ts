@@ -1,10 +1,18 @@
-/** What Dynamo's paper and Cassandra's manual say of small systems: it holds in every run, or not at all. */
-import type { Intervention, Latency, Level, Scenario } from '../scenario/types.ts';
+/**
+ * Experiments on small systems from the Dynamo paper and the Cassandra manual. The results are exact, not
+ * statistical.
+ */
+import type {
+  Intervention,
+  LatencySpec,
+  ConsistencyLevelName,
+  Scenario,
+} from '../scenario/types.ts';
 import type { Experiment, Published } from './experiment.ts';
 
 const MS = 1000;
 const SECOND = 1000 * MS;
-const CITY: Latency = { kind: 'uniform', min: 5 * MS, max: 10 * MS };
+const CITY: LatencySpec = { kind: 'uniform', min: 5 * MS, max: 10 * MS };
 const WALLET = { wallet: 500 };
 
 const act = (client: string, at: number): Intervention => ({
@@ -17,8 +25,8 @@ const act = (client: string, at: number): Intervention => ({
 const CITIES = ['mumbai', 'delhi'];
 const MACHINES = CITIES.flatMap((city) => [1, 2, 3].map((rack) => `${city}-${rack}`));
 
-/** Whether each level answers in Mumbai while Delhi is away, with three copies in each. */
-const ANSWERS: Readonly<Record<Level, 0 | 1>> = {
+/** Whether each level succeeds in Mumbai while Delhi is cut off, with three replicas per city. */
+const ANSWERS: Readonly<Record<ConsistencyLevelName, 0 | 1>> = {
   ONE: 1,
   TWO: 1,
   THREE: 1,
@@ -28,10 +36,10 @@ const ANSWERS: Readonly<Record<Level, 0 | 1>> = {
   LOCAL_QUORUM: 1,
   EACH_QUORUM: 0,
 };
-const EACH_LEVEL = Object.keys(ANSWERS) as Level[];
-const idOf = (level: Level): string => level.toLowerCase().replace('_', '-');
+const EACH_LEVEL = Object.keys(ANSWERS) as ConsistencyLevelName[];
+const idOf = (level: ConsistencyLevelName): string => level.toLowerCase().replace('_', '-');
 
-/** One service a level, all on the same six machines; the only cable between the cities is cut. */
+/** One service per consistency level on the same six hosts. The only inter-city link is cut. */
 const twoCities: Scenario = {
   version: 1,
   name: 'levels-3-3',
@@ -78,7 +86,7 @@ const twoCities: Scenario = {
   ],
 };
 
-const answers = (level: Level): Published => ({
+const answers = (level: ConsistencyLevelName): Published => ({
   row: idOf(level),
   subject: { kind: 'answers', level },
   value: ANSWERS[level],
@@ -97,7 +105,7 @@ const LEVELS: Experiment = {
 };
 
 const SERVERS = ['sx', 'sy', 'sz'];
-/** Figure 3: who wrote which version, and when (ms). Two are written before either has travelled. */
+/** Figure 3: each version's server, write time (ms) and vector clock. d3 and d4 are concurrent. */
 const VERSIONS = [
   { id: 'd1', server: 'sx', at: 1000, past: [1, 0, 0] },
   { id: 'd2', server: 'sx', at: 1100, past: [2, 0, 0] },

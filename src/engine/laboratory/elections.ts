@@ -1,6 +1,6 @@
-/** How long Raft takes to find a leader, and how often votes are split. */
-import type { RaftWritten } from '../protocol/raft/written.ts';
-import type { Latency, Scenario } from '../scenario/types.ts';
+/** Experiments on how long Raft takes to elect a leader and how often the vote is split. */
+import type { RaftScenarioSettings } from '../protocol/raft/settings-schema.ts';
+import type { LatencySpec, Scenario } from '../scenario/types.ts';
 import type { Experiment, Published } from './experiment.ts';
 
 const EXTENDED = 'Ongaro, Ousterhout, In Search of an Understandable Consensus Algorithm, 2014';
@@ -9,23 +9,23 @@ const THESIS = 'Ongaro, Consensus: Bridging Theory and Practice, 2014';
 const SERVERS = ['a', 'b', 'c', 'd', 'e'];
 const MS = 1000;
 
-const uniform = (min: number, max: number): Latency => ({
+const uniform = (min: number, max: number): LatencySpec => ({
   kind: 'uniform',
   min: min * MS,
   max: max * MS,
 });
 
 interface Cluster {
-  readonly latency: Latency;
-  readonly answers?: Latency;
-  /** In ms. */
+  readonly latency: LatencySpec;
+  readonly answers?: LatencySpec;
+  /** Election timeout range, in ms. */
   readonly timeouts: readonly [min: number, max: number];
-  readonly raft?: RaftWritten;
-  /** The first server is the old leader, and is gone at once. */
+  readonly raft?: RaftScenarioSettings;
+  /** If true, the first server plays the old leader and crashes at the start. */
   readonly crash?: boolean;
 }
 
-/** Five servers, each a cable away from each other, and nobody who asks them for anything. */
+/** Five fully connected servers and no clients. */
 function cluster(name: string, { latency, answers, timeouts, raft, crash }: Cluster): Scenario {
   const [min, max] = timeouts;
   return {
@@ -85,8 +85,8 @@ const quantile = (share: number, value: number, tolerance: number): Published =>
 });
 
 /**
- * The old leader crashes uniformly within its heartbeat interval, half the shortest timeout; the four
- * others have different logs; a request takes 2-3 ms, its answer 12-13 ms.
+ * Figure 16's setup: the leader crashes at a uniformly random point of its heartbeat interval (half the minimum
+ * timeout), and the other four have different logs. A request takes 2-3 ms, its reply 12-13 ms.
  */
 const lan = (max: number, median: number, mean: number): Experiment => ({
   id: `raft-lan-150-${max}`,
@@ -128,7 +128,7 @@ const WAN: Experiment = {
   },
 };
 
-/** Timeouts in [1, 2] of a second, every message the same share of a second; four of five are up. */
+/** Split-vote rate with timeouts of 1-2 s, a constant `latency` in seconds, and 4 of 5 servers up. */
 const splitVote = (latency: number, value: number, tolerance: number): Published => ({
   row: `latency-${latency}`,
   subject: { kind: 'split-vote', latency },

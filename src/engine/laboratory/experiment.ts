@@ -1,19 +1,16 @@
-/**
- * An experiment that others have published, done again by the engine: scenarios as a file could hold
- * them, simulated as everything else is, and what they come to beside the printed numbers.
- */
+/** Reproduces published experiments: runs ordinary scenarios and compares the results with the published numbers. */
 import type { Scenario } from '../scenario/types.ts';
-import { seriesOf } from './series.ts';
+import { simulateSeries } from './series.ts';
 import { estimate } from './statistic.ts';
 import type { Estimate, Statistic } from './statistic.ts';
 import type { Subject } from './subject.ts';
 
-/** What one run has seen: values by `scenario/series`. Times in ms. */
-export type Sample = Readonly<Record<string, readonly number[]>>;
+/** Values observed in one run, keyed by `scenario/series`. Times are in ms. */
+export type ExperimentSample = Readonly<Record<string, readonly number[]>>;
 
-/** A number that runs come to. */
-export interface Row {
-  /** Unique in its experiment. */
+/** One statistic that an experiment computes from its runs. */
+export interface ExperimentRow {
+  /** Row id, unique within the experiment. */
   readonly row: string;
   readonly subject: Subject;
   readonly unit: 'ms' | 'share' | 'versions';
@@ -21,44 +18,47 @@ export interface Row {
   readonly statistic: Statistic;
 }
 
-export interface Published extends Row {
-  /** As printed. */
+export interface Published extends ExperimentRow {
+  /** The value published in the paper. */
   readonly value: number;
-  /** Share of `value` by which the engine may be off, beside what chance does; 0 = exactly that. */
+  /** Allowed relative deviation from `value`, apart from sampling error; 0 means exact. */
   readonly tolerance: number;
 }
 
 export interface Measured {
   readonly row: string;
-  /** null: nothing has been seen yet. */
+  /** Null if there are no samples yet. */
   readonly estimate: Estimate | null;
 }
 
 export interface Experiment {
   readonly id: string;
-  /** Names and places in the paper, no sentences. */
+  /** The citation. Names and section numbers only, no sentences. */
   readonly source: { readonly paper: string; readonly where: string };
   readonly published: readonly Published[];
-  /** So many are made on the page; what a few rare events decide takes more to be settled. */
+  /** Number of runs that the page makes. Statistics that depend on rare events need more. */
   readonly runs: number;
   readonly scenarios: Readonly<Record<string, Scenario>>;
 }
 
-/** One run of an experiment, whole, from its seed: each of its scenarios once. */
-export function runExperiment({ scenarios }: Pick<Experiment, 'scenarios'>, seed: number): Sample {
+/** Runs each of the experiment's scenarios once with the given seed. */
+export function runExperiment(
+  { scenarios }: Pick<Experiment, 'scenarios'>,
+  seed: number,
+): ExperimentSample {
   const sample: Record<string, readonly number[]> = {};
   for (const [name, scenario] of Object.entries(scenarios)) {
-    for (const [series, values] of Object.entries(seriesOf(scenario, seed))) {
+    for (const [series, values] of Object.entries(simulateSeries(scenario, seed))) {
       sample[`${name}/${series}`] = values;
     }
   }
   return sample;
 }
 
-/** What the samples so far say, per row; `deviations`: see `estimate`. */
-export function measured(
-  { published }: { readonly published: readonly Row[] },
-  samples: readonly Sample[],
+/** Estimates each row from the samples so far. For `deviations`, see `estimate`. */
+export function estimateRows(
+  { published }: { readonly published: readonly ExperimentRow[] },
+  samples: readonly ExperimentSample[],
   deviations = 2,
 ): Measured[] {
   const ascending = new Map<string, Float64Array>();
@@ -75,14 +75,17 @@ export function measured(
   }));
 }
 
-/** `open`: chance may still do so much that nobody can tell. */
-export type Fit = 'fits' | 'differs' | 'open';
+/** `open` means that the sampling error is still too large to decide. */
+export type ExperimentFit = 'fits' | 'differs' | 'open';
 
 /**
- * What was seen beside the printed value. It fits only where it lies within the tolerance itself, and chance
- * does no more to it than that; it differs only where chance cannot have done it.
+ * Compares an estimate with the published value. `fits`: the estimate is within tolerance and its confidence
+ * interval is no wider than the tolerance band. `differs`: the whole interval is outside the band.
  */
-export function fitOf({ value, tolerance }: Published, { estimate: seen }: Measured): Fit {
+export function fitOf(
+  { value, tolerance }: Published,
+  { estimate: seen }: Measured,
+): ExperimentFit {
   if (seen === null) return 'open';
   if (tolerance === 0) return seen.value === value ? 'fits' : 'differs';
   const [from, to] = [value * (1 - tolerance), value * (1 + tolerance)];

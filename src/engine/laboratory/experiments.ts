@@ -1,4 +1,4 @@
-/** Every experiment of the laboratory, in the order in which it shows them. */
+/** All experiments, in display order. */
 import { DYNAMO } from './dynamo.ts';
 import { ELECTIONS } from './elections.ts';
 import type { Experiment } from './experiment.ts';

@@ -1,17 +1,17 @@
 /**
- * Bailis et al., "Probabilistically Bounded Staleness for Practical Partial Quorums" (VLDB 2012): how
- * often a read meets the newest write, and how long both take, with delays measured at LinkedIn. What
- * the paper calls W is a copy on its way, A its acknowledgement, R a question, S its answer.
+ * Bailis et al., "Probabilistically Bounded Staleness for Practical Partial Quorums" (VLDB 2012): the probability
+ * of a fresh read, and read and write latency, with delays measured at LinkedIn. In the paper, W is the delay of a
+ * replicated write, A of its acknowledgement, R of a read request and S of its reply.
  */
-import type { Latency } from '../scenario/types.ts';
+import type { LatencySpec } from '../scenario/types.ts';
 import type { Experiment, Published } from './experiment.ts';
 import { quorumSystem } from './quorum-system.ts';
 
 const PAPER =
   'Bailis et al., Probabilistically Bounded Staleness for Practical Partial Quorums, 2012';
 
-/** Micros: LNKD-SSD, all legs. */
-export const SSD: Latency = {
+/** The paper's LNKD-SSD latency for all four legs, in microseconds. */
+export const SSD: LatencySpec = {
   kind: 'mixture',
   parts: [
     { weight: 91.22, of: { kind: 'pareto', scale: 235, alpha: 10 } },
@@ -19,8 +19,8 @@ export const SSD: Latency = {
   ],
 };
 
-/** Micros: LNKD-DISK, W alone; the others as with SSD. */
-export const DISK: Latency = {
+/** The paper's LNKD-DISK latency for the W leg, in microseconds. The other legs use `SSD`. */
+export const DISK: LatencySpec = {
   kind: 'mixture',
   parts: [
     { weight: 38, of: { kind: 'pareto', scale: 1050, alpha: 1.51 } },
@@ -31,7 +31,7 @@ export const DISK: Latency = {
 type Pair = readonly [r: number, w: number];
 const nameOf = ([r, w]: Pair): string => `r${r}-w${w}`;
 
-/** How long 99.9 % of reads and writes take at most, in ms. */
+/** Rows for the 99.9th percentile of read and write latency, in ms. */
 function times(pair: Pair, read: number, write: number): Published[] {
   const [r, w] = pair;
   const share = 0.999;
@@ -47,7 +47,7 @@ function times(pair: Pair, read: number, write: number): Published[] {
   return [row('read', read), row('write', write)];
 }
 
-/** Reads that begin `t` ms after the write was acknowledged, with R = W = 1. */
+/** Row for the share of fresh reads `t` ms after the write was acknowledged, with R = W = 1. */
 const fresh = (t: number, value: number, tolerance: number): Published => ({
   row: `fresh-${t}`,
   subject: { kind: 'fresh', t, r: 1, w: 1 },
@@ -62,7 +62,7 @@ function systems(
   name: string,
   pairs: readonly Pair[],
   readAfter: readonly number[],
-  copy: Latency,
+  copy: LatencySpec,
 ): Experiment['scenarios'] {
   return Object.fromEntries(
     pairs.map((pair) => {
@@ -75,7 +75,7 @@ function systems(
         latency: SSD,
         classes: { copy },
         fanout: 'all',
-        // How fresh reads are is asked of one pair only; the others say how long theirs take.
+        // Freshness is measured only for R = W = 1. The other pairs measure only latency.
         readAfter: nameOf(pair) === 'r1-w1' ? readAfter : [0],
         writes: 200,
       });
@@ -131,7 +131,7 @@ export const PBS_DISK: Experiment = {
   ),
 };
 
-/** Two copies; a copy arrives at once or 10 ms later, as likely; all else takes no time. */
+/** Two replicas. Replication takes 0 or 10 ms with equal probability; all else is instant. */
 export const PBS_EXACT: Experiment = {
   id: 'pbs-exact',
   source: { paper: PAPER, where: '§4.1' },
@@ -160,7 +160,7 @@ export const PBS_EXACT: Experiment = {
   },
 };
 
-/** Every operation goes to so many copies drawn at random: how many versions back a read may be. */
+/** Rows for k-staleness with random quorums: the share of reads within `k` versions of the newest. */
 const within = (pair: Pair, shares: Readonly<Record<number, number>>): Published[] =>
   Object.entries(shares).map(([k, value]) => ({
     row: `${nameOf(pair)}-within-${k}`,

@@ -1,15 +1,15 @@
 /**
- * A coordinator and its copies as papers draw them: every copy a cable away from who asks it, no work,
- * no disk, no repair, and nobody who fails. One client writes, others read back what it wrote.
+ * The idealized quorum system of the papers: each replica is one link from the coordinator, with no processing
+ * time, disk, repair or failures. One client writes and others read back.
  */
 import type { Micros } from '../model.ts';
-import type { DynamoWritten } from '../protocol/dynamo/written.ts';
-import type { ClassLatencies, ClientSettings, Latency, Scenario } from '../scenario/types.ts';
+import type { DynamoScenarioSettings } from '../protocol/dynamo/settings-schema.ts';
+import type { ClassLatencies, ClientSettings, LatencySpec, Scenario } from '../scenario/types.ts';
 
 const SECOND = 1_000_000;
-/** The longest a timer may take: what it would do does not happen within a run. */
+/** The longest allowed timer, used to disable timers that must not fire during a run. */
 const NEVER = 3600 * SECOND;
-/** Between two writes; heavy tails have ended by then, and a pause costs no time to simulate. */
+/** Time between writes. It outlasts the latency tails, and idle time costs nothing to simulate. */
 const GAP = 10 * SECOND;
 
 export interface QuorumSystem {
@@ -17,16 +17,16 @@ export interface QuorumSystem {
   readonly copies: number;
   readonly read: number;
   readonly write: number;
-  /** Each way between the coordinator and a copy; `classes` by what is sent. */
-  readonly latency: Latency;
+  /** One-way latency between coordinator and replica. `classes` overrides it by message class. */
+  readonly latency: LatencySpec;
   readonly classes?: ClassLatencies;
   readonly fanout: 'all' | 'random-quorum';
-  /** When reads begin, in micros after the answer to the write: a client each. */
+  /** Delays from a write's acknowledgement to the reads, in microseconds. One reader per delay. */
   readonly readAfter: readonly Micros[];
   readonly writes: number;
 }
 
-const SILENT: DynamoWritten = {
+const SILENT: DynamoScenarioSettings = {
   coordinator: 'outside',
   hintedHandoff: false,
   antiEntropyInterval: 0,
@@ -39,8 +39,8 @@ const SILENT: DynamoWritten = {
 
 export function quorumSystem(system: QuorumSystem): Scenario {
   const { name, copies, read, write, latency, classes, fanout, readAfter, writes } = system;
-  const keepers = Array.from({ length: copies }, (_, index) => `copy-${index + 1}`);
-  const places = ['coordinator', ...keepers];
+  const replicas = Array.from({ length: copies }, (_, index) => `copy-${index + 1}`);
+  const places = ['coordinator', ...replicas];
   const duration = (writes + 1) * GAP;
   const client = {
     site: 'coordinator',
@@ -55,7 +55,7 @@ export function quorumSystem(system: QuorumSystem): Scenario {
     duration,
     detectionDelay: 0,
     sites: places.map((id, index) => ({ id, lon: 72 + index / 10, lat: 19 })),
-    fibres: keepers.map((id) => ({
+    fibres: replicas.map((id) => ({
       id: `to-${id}`,
       a: 'coordinator',
       b: id,

@@ -1,19 +1,19 @@
-/** One scenario, simulated from a seed, as the plain numbers that experiments are about. */
+/** Named series of numbers from one simulated run of a scenario. */
 import { firstElection } from '../measure/first-election.ts';
 import { latencies } from '../measure/latency.ts';
 import { readBack } from '../measure/read-back.ts';
 import type { Micros } from '../model.ts';
 import { composeSimulation } from '../scenario/compose.ts';
-import { wholeParts } from '../scenario/parts.ts';
+import { fullEngineParts } from '../scenario/parts.ts';
 import { resolveScenario } from '../scenario/settings.ts';
 import type { NoteRecord, Simulation } from '../scenario/simulation.ts';
 import { ENGINE_REVISION } from '../scenario/types.ts';
 import type { Run, Scenario } from '../scenario/types.ts';
-import { pasts } from './pasts.ts';
+import { vectorClocksOf } from './vector-clocks.ts';
 
 type Series = Readonly<Record<string, readonly number[]>>;
 
-/** An election without customers is watched in steps of this: it ends with its first leader. */
+/** Time step for an election run without clients, which stops once there is a leader. */
 const STEP: Micros = 100_000;
 
 class Notes {
@@ -30,11 +30,13 @@ class Notes {
 }
 
 /**
- * With customers: `read`, `write` (how long each took, in ms), `after-MICROS` (how many newer writes
- * each read that follows one has missed); for each act of a phone `answers-ID` (1 or 0) and
- * `past-ID-HOST` (versions made there that its own descends from). Without: `leader` (ms until there is one), `split` (1 or 0: whether the first election chose nobody).
+ * Simulates the scenario and returns its series.
+ * With clients: `read` and `write` (latencies in ms) and `after-MICROS` (newer writes missed by each follow-up
+ * read). For each manual request, `answers-ID` (1 if it succeeded) and `past-ID-HOST` (its vector clock entry for
+ * that host).
+ * Without clients: `leader` (ms until the first leader) and `split` (1 if the first election had no winner).
  */
-export function seriesOf(scenario: Scenario, seed: number): Series {
+export function simulateSeries(scenario: Scenario, seed: number): Series {
   const run = {
     scenario,
     settings: [],
@@ -43,7 +45,7 @@ export function seriesOf(scenario: Scenario, seed: number): Series {
     engineRevision: ENGINE_REVISION,
   };
   const notes = new Notes();
-  const simulation = composeSimulation(run, judged(run), wholeParts, {
+  const simulation = composeSimulation(run, validated(run), fullEngineParts, {
     measured: false,
     observers: () => [notes],
   });
@@ -52,10 +54,10 @@ export function seriesOf(scenario: Scenario, seed: number): Series {
   return operations(simulation);
 }
 
-/** Judging a scenario takes longer than an election: thousands of runs of one have it judged once. */
+/** Cache of validated scenarios: validation takes longer than simulating an election. */
 const known = new WeakMap<Scenario, Scenario>();
 
-function judged(run: Run & { readonly scenario: Scenario }): Scenario {
+function validated(run: Run & { readonly scenario: Scenario }): Scenario {
   const { scenario } = run;
   const before = known.get(scenario);
   if (before) return before;
@@ -84,16 +86,16 @@ function operations(simulation: Simulation): Series {
     read: ms(read),
     write: ms(write),
     ...Object.fromEntries([...missed].map(([after, misses]) => [`after-${after}`, misses])),
-    ...phones(simulation),
+    ...manualSeries(simulation),
   };
 }
 
-/** Of those who act by hand. */
-function phones(simulation: Simulation): Series {
+/** Series for manual requests, as opposed to generated workload. */
+function manualSeries(simulation: Simulation): Series {
   const { history, scenario, replicas } = simulation;
   const byHand = history.filter((record) => record.byHand);
   if (byHand.length === 0) return {};
-  const past = pasts(simulation);
+  const past = vectorClocksOf(simulation);
   const series: Record<string, number[]> = {};
   const add = (name: string, value: number): void => void (series[name] ??= []).push(value);
   for (const { id, client, outcome } of byHand) {

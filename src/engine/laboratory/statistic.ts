@@ -1,6 +1,6 @@
-/** What is printed of many values, and where it would lie if there were endlessly many. */
+/** Sample statistics with confidence intervals. */
 
-/** A row's number from its values; `share`: of those from `from` to below `below`. */
+/** How a row is computed from its values. Kind `share` is the fraction in [`from`, `below`). */
 export type Statistic =
   | { readonly kind: 'mean' }
   | { readonly kind: 'quantile'; readonly share: number }
@@ -8,14 +8,17 @@ export type Statistic =
 
 export interface Estimate {
   readonly value: number;
-  /** Chance alone keeps the true value within these, but for the deviations that were asked for. */
+  /** Confidence interval at the requested number of standard deviations. */
   readonly low: number;
   readonly high: number;
-  /** How many values it rests on. */
+  /** Sample size. */
   readonly count: number;
 }
 
-/** `deviations`: 2 is wrong once in 20 times, 4 once in 16,000. null: there are no values. */
+/**
+ * Estimates a statistic with a confidence interval of `deviations` standard deviations (2 misses 1 time in 20, 4
+ * misses 1 in 16,000). Returns null if there are no values.
+ */
 export function estimate(
   statistic: Statistic,
   ascending: Float64Array,
@@ -31,7 +34,7 @@ export function estimate(
       return { value, low: value - error, high: value + error, count };
     }
     case 'quantile': {
-      // How many values lie below the true quantile is binomial, whatever their distribution.
+      // The number of values below the true quantile is binomial for any distribution.
       const { share } = statistic;
       const spread = deviations * Math.sqrt(count * share * (1 - share));
       const at = (rank: number): number =>
@@ -40,7 +43,7 @@ export function estimate(
       return {
         value: at(middle),
         low: at(middle - spread),
-        // Beyond the last value nothing is known.
+        // There is no upper bound if the interval reaches past the largest sample.
         high: middle + spread > count ? Infinity : at(middle + spread + 1),
         count,
       };
@@ -55,7 +58,7 @@ export function estimate(
   }
 }
 
-/** Wilson's interval for a share: right also where the share is near 0 or 1. */
+/** Wilson score interval for a proportion; accurate near 0 and 1 too. */
 function wilson(share: number, count: number, z: number): { low: number; high: number } {
   const square = (z * z) / count;
   const middle = (share + square / 2) / (1 + square);

@@ -1,6 +1,6 @@
-/** What a teacher has written under the acts of a run, before it is a lesson. */
+/** Schema of a lesson draft: the captions, bets and task that a teacher attaches to a run. */
 import * as v from 'valibot';
-import { readingOf } from './names.ts';
+import { readingOf } from './reading-names.ts';
 import { LESSON_LIMITS } from './types.ts';
 
 const text = v.pipe(v.string(), v.maxLength(LESSON_LIMITS.text));
@@ -12,16 +12,16 @@ const reading = v.pipe(
 const goal = v.object({
   reading,
   is: v.picklist(['is', '>=', '<=']),
-  /** Absent: what the teacher's own run has come to. */
+  /** The target value. If absent, the value from the teacher's own run is used. */
   to: v.exactOptional(v.union([v.number(), text, v.boolean(), v.null()])),
 });
 
-/** `replies`: by the ids of options. */
+/** A bet's question. `replies` is keyed by option id. */
 const question = v.object({ reading, ask: text, replies: v.record(v.string(), text) });
 
 const draft = v.object({
   title: text,
-  /** By the moments of hands. */
+  /** Captions and bets, keyed by the time of the interventions they describe. */
   acts: v.record(v.string(), v.object({ say: text, bet: v.nullable(question) })),
   task: v.nullable(v.object({ say: text, goals: v.array(goal) })),
   closing: text,

@@ -1,4 +1,4 @@
-/** What a step's figure draws: facts from the run's history and replicas, without words. README.md lists the kinds. */
+/** Computes the data of a lesson step's figure from the run's history and replicas. README.md lists the kinds. */
 import type { OperationRecord } from '../history/history.ts';
 import type { Content, Micros, Outcome } from '../model.ts';
 import { createSimulation } from '../scenario/create.ts';
@@ -8,38 +8,37 @@ import { displayedAt, runningReplicas, sidesNow } from '../reading/replica-view.
 import type { Observed } from './short-forms.ts';
 import type { FigureKind } from './types.ts';
 
-/** One fact in a row of boxes. */
 export interface FigureBox {
   readonly is: 'payer' | 'reader' | 'replica' | 'read' | 'wrote' | 'sent' | 'site' | 'all';
-  /** Id of its client, host or site. */
+  /** Id of the client, host or site that the box shows. */
   readonly of: string;
-  /** Null: nothing was asked, or nothing is shown. */
+  /** Null if no request was made or there is no value to show. */
   readonly value:
     { readonly data: number; readonly shown: ReturnType<Simulation['show']> } | Outcome | null;
   readonly note?: 'stale' | 'lost' | 'kept' | 'refused' | 'leader';
-  /** What joins it to the box before. `out`, `in`: messages pass only from that box, or only to it. */
+  /** Connector to the previous box. `out`, `in`: messages pass only from, or only to, that box. */
   readonly link?: 'next' | 'whole' | 'cut' | 'out' | 'in' | 'plus' | 'equals';
 }
 
 export interface BoxRow {
-  /** Of a row that is one payment. */
+  /** Set if the row shows a single payment. */
   readonly payment?: { readonly client: string; readonly amount: number; readonly at: Micros };
   readonly boxes: readonly FigureBox[];
 }
 
-/** The replicas that a request read, wrote, or could reach. */
+/** The replicas that a request read, wrote or could reach. */
 export interface QuorumRow {
   readonly client: string;
   readonly did: 'read' | 'wrote' | 'reached';
-  /** The value read or written; of `reached`, how many replicas were needed. */
+  /** The value read or written. For `reached`, the number of replicas needed. */
   readonly value: number;
   readonly hosts: readonly string[];
   readonly at: Micros;
-  /** In the last row of a payment. */
+  /** The payment's outcome in its last row; null in other rows. */
   readonly outcome: Outcome | null;
 }
 
-export type Drawing =
+export type FigureData =
   | { readonly as: 'boxes'; readonly rows: readonly BoxRow[] }
   | { readonly as: 'grid'; readonly hosts: readonly string[]; readonly rows: readonly QuorumRow[] }
   | {
@@ -77,8 +76,8 @@ const replicaBox = (seen: Observed, host: string): FigureBox => ({
   value: valueOf(seen, displayedAt(seen.simulation, seen, host)),
 });
 
-/** Of the last few payments: what each one's replica could reach, and what the mode needs. */
-function reach(seen: Observed): Drawing {
+/** For each client's latest payment: the replicas it could reach, and how many the mode needs. */
+function reach(seen: Observed): FigureData {
   const hosts = hostsOf(seen);
   const { read, write } = seen.simulation.scenario.services[seen.service]!;
   const majority = Math.floor(hosts.length / 2) + 1;
@@ -98,9 +97,9 @@ function reach(seen: Observed): Drawing {
   return { as: 'grid', hosts, rows };
 }
 
-/** The read and write quorums of confirmed requests, in the order in which they were complete. */
-function quorums(seen: Observed): Drawing {
-  // A log has no read and write quorums to draw, only its majority.
+/** The read and write quorums of acknowledged requests, in order of completion. */
+function quorums(seen: Observed): FigureData {
+  // Raft has no separate read and write quorums, so draw its majority instead.
   if (
     runningReplicas(seen.simulation, seen.service).some(
       ({ replica }) => replica.protocol.agreesBy === 'log',
@@ -108,7 +107,7 @@ function quorums(seen: Observed): Drawing {
   )
     return reach(seen);
   const hosts = hostsOf(seen);
-  // Only the replicas' notes say who acknowledged a write, and a lesson's run keeps none.
+  // Replay with notes on: only they say who acknowledged a write, and lesson runs record none.
   const noted = createSimulation(
     { ...seen.simulation.run, interventions: [...seen.acts] },
     { notes: true },
@@ -129,15 +128,15 @@ function quorums(seen: Observed): Drawing {
     });
     const readAt = writing?.time ?? one.finishedAt;
     const read = row('read', one.seen?.data ?? 0, one.reply?.answeredBy ?? [], readAt);
-    // What a read writes is a read repair.
+    // A write made by a read is a read repair, which is not drawn.
     if (!acknowledged || one.op.f === 'read') return [read];
     return [read, row('wrote', one.data ?? 0, acknowledged.note['by'] as number[], one.finishedAt)];
   });
   return { as: 'grid', hosts, rows: rows.toSorted((a, b) => a.at - b.at) };
 }
 
-/** Each confirmed payment: what it read and wrote, and whether that write has survived. */
-function writes(seen: Observed): Drawing {
+/** For each acknowledged payment: the values it read and wrote, and whether the write survived. */
+function writes(seen: Observed): FigureData {
   const { agree, lostWrites } = seen.measures;
   const confirmed = paymentsIn(seen).filter(({ outcome }) => outcome === 'ok');
   const rows = confirmed.map((one): BoxRow => {
@@ -162,8 +161,8 @@ function writes(seen: Observed): Drawing {
   return { as: 'boxes', rows };
 }
 
-/** Changes confirmed at each site, and what the replicas hold once they agree. */
-function sum(seen: Observed): Drawing {
+/** The number of acknowledged updates at each site, and the merged value once replicas agree. */
+function sum(seen: Observed): FigureData {
   const { sites } = seen.simulation.scenario;
   const changes = requestsIn(seen).filter(({ op, outcome }) => op.f !== 'read' && outcome === 'ok');
   const boxes = [...new Set(changes.map(({ place }) => place))]
@@ -178,8 +177,8 @@ function sum(seen: Observed): Drawing {
   return { as: 'boxes', rows: [{ boxes }] };
 }
 
-/** The newest write that was sent, and what the replicas beyond the partition show. */
-function newest(seen: Observed): Drawing {
+/** The newest write, and the values on the replicas across the partition. */
+function newest(seen: Observed): FigureData {
   const last = requestsIn(seen).findLast(({ op, outcome }) => op.f === 'write' && outcome);
   if (last?.op.f !== 'write') return { as: 'boxes', rows: [] };
   const from = hostOf(seen, last);
@@ -195,8 +194,8 @@ function newest(seen: Observed): Drawing {
   return { as: 'boxes', rows: [{ boxes: [sent, ...boxes] }] };
 }
 
-/** Each run from the payer's phone to the reader's, or to the leader where nobody reads. */
-function paths(runs: readonly Observed[]): Drawing {
+/** One row per run: the path from the payer to the reader, or to the leader if there is no reader. */
+function paths(runs: readonly Observed[]): FigureData {
   const [payer] = runs.flatMap(paymentsIn);
   if (!payer) return { as: 'boxes', rows: [] };
   const rows = runs.map((seen): BoxRow => {
@@ -227,7 +226,7 @@ function paths(runs: readonly Observed[]): Drawing {
   return { as: 'boxes', rows };
 }
 
-const latency = (runs: readonly Observed[]): Drawing => ({
+const latency = (runs: readonly Observed[]): FigureData => ({
   as: 'bars',
   rows: runs.map(({ measures }) => ({
     p50: measures.latency.write.p50 ?? 0,
@@ -235,12 +234,12 @@ const latency = (runs: readonly Observed[]): Drawing => ({
   })),
 });
 
-/** `before` is only run for the kinds that compare two runs. */
-export function drawingOf(
+/** Computes a figure's data. `before` is called only for kinds that compare two runs. */
+export function figureDataOf(
   kind: FigureKind,
   seen: Observed,
   before: () => Observed | null,
-): Drawing {
+): FigureData {
   if (kind !== 'paths' && kind !== 'latency')
     return { reach, quorums, writes, sum, newest }[kind](seen);
   return { paths, latency }[kind]([before(), seen].filter((one) => one !== null));

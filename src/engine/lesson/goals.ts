@@ -1,6 +1,6 @@
 /** The conditions of a lesson's steps and exercises. */
 import { allMet, readingsIn } from '../reading/conditions.ts';
-import type { Condition, Exercise, LessonStep, Readings } from './types.ts';
+import type { Condition, Exercise, LessonStep, LessonReadings } from './types.ts';
 
 const askedBy = ({ goal, notes = [] }: Exercise): readonly Condition[] => [
   ...goal,
@@ -13,11 +13,11 @@ export const conditionsOf = ({ holds = [], bet, exercise }: LessonStep): readonl
   ...(exercise ? askedBy(exercise) : []),
 ];
 
-/** What its notes and `isReached` need to know. */
+/** The readings needed to evaluate an exercise's notes and `isReached`. */
 export const readingsFor = (exercise: Exercise): readonly string[] => [
   ...new Set([...readingsIn(askedBy(exercise)), 'waiting']),
 ];
 
-/** A goal that holds only while an answer is on its way is not reached, unless it asks for just that. */
-export const isReached = (goal: readonly Condition[], readings: Readings): boolean =>
+/** True if the goal holds and no request is pending. A goal that uses `waiting` may have pending requests. */
+export const isReached = (goal: readonly Condition[], readings: LessonReadings): boolean =>
   allMet(goal, readings) && (readings['waiting'] === 0 || readingsIn(goal).includes('waiting'));

@@ -1,24 +1,24 @@
-/** What each step of a lesson shows, as far as that follows without running it. */
+/** Derives each lesson step's run and time span, without simulating. */
 import type { Micros } from '../model.ts';
 import { ENGINE_REVISION } from '../scenario/types.ts';
-import type { Intervention, Looked, Run } from '../scenario/types.ts';
+import type { Intervention, ScenarioFocus, Run } from '../scenario/types.ts';
 import type { Lesson, LessonRun, LessonStep } from './types.ts';
 
-/** A run at a moment, and what of it is looked at; null: what the scenario begins with. */
-export interface Sitting {
+/** A run, a time in it, and the service and key in focus (null for the scenario's default). */
+export interface RunMoment {
   readonly run: Run;
   readonly until: Micros;
-  readonly shown: Looked | null;
+  readonly shown: ScenarioFocus | null;
 }
 
 export type LessonPart = 'see' | 'bet' | 'do' | 'say';
 
-/** Its run has all acts up to the end of the step. */
-export interface Scene extends Sitting {
+/** One lesson step's run, including all interventions up to the end of the step. */
+export interface Scene extends RunMoment {
   readonly from: Micros;
   readonly part: LessonPart;
-  /** The run that was left last, where it was left. */
-  readonly before: Sitting | null;
+  /** The previous run at the time it was replaced; null if there is none. */
+  readonly before: RunMoment | null;
 }
 
 function runOf(written: LessonRun, acts: readonly Intervention[]): Run {
@@ -39,7 +39,7 @@ function partOf(step: LessonStep, isLast: boolean, before: LessonPart): LessonPa
   return isLast && before !== 'see' ? 'say' : before;
 }
 
-/** One for each step. What a reader did in an exercise is no part of later steps. */
+/** Returns one scene per step. The learner's exercise interventions do not carry into later steps. */
 export function scenesOf(lesson: Lesson): readonly Scene[] {
   const scenes: Scene[] = [];
   let written = lesson.run;
@@ -47,7 +47,7 @@ export function scenesOf(lesson: Lesson): readonly Scene[] {
   for (const [index, step] of lesson.steps.entries()) {
     const last = scenes.at(-1);
     const from = step.starts ?? (step.again || !last ? lesson.starts : last.until);
-    // As a hand does: just after the moment on screen.
+    // Add 1 µs: like a user's intervention, it happens just after the displayed time.
     const own = (step.acts ?? []).map(({ after, ...act }) => ({ ...act, at: from + after + 1 }));
     acts = [...(step.again ? [] : acts), ...own];
     written = { ...written, ...step.run };
@@ -64,7 +64,7 @@ export function scenesOf(lesson: Lesson): readonly Scene[] {
   return scenes;
 }
 
-/** The same lesson under other weather. */
+/** Returns the lesson with a different seed in all its runs. */
 export const withSeed = (lesson: Lesson, seed: number): Lesson => ({
   ...lesson,
   run: { ...lesson.run, seed },

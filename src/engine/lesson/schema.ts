@@ -1,27 +1,35 @@
-/** Reads a stranger's lesson: its shape, its limits, and that all it names exists. Never throws. */
+/** Validates an untrusted lesson: shape, limits and references. Never throws. */
 import * as v from 'valibot';
-import { id, integer, key, list, micros, text, word } from '../format/fields.ts';
-import { LIMITS } from '../format/limits.ts';
-import { passed, refused } from '../format/problem.ts';
-import type { Parsed, Problem } from '../format/problem.ts';
-import { parseShape } from '../format/shape.ts';
+import {
+  id,
+  integer,
+  key,
+  listSchema,
+  micros,
+  shortTextSchema,
+  word,
+} from '../validation/fields.ts';
+import { LIMITS } from '../validation/limits.ts';
+import { passed, refused } from '../validation/problem.ts';
+import type { Parsed, Problem } from '../validation/problem.ts';
+import { parseShape } from '../validation/shape.ts';
 import { intervention, mode, parseScenario, setting } from '../scenario/schema.ts';
 import { resolveScenario } from '../scenario/settings.ts';
 import type { Intervention, Scenario } from '../scenario/types.ts';
 import { OUTCOMES, readingsIn } from '../reading/conditions.ts';
 import { conditionsOf } from './goals.ts';
-import { isReadable, readingOf } from './names.ts';
-import { cellsOf, freedomFor, withSettings } from './rules.ts';
+import { isReadable, readingOf } from './reading-names.ts';
+import { settingCombinations, permissionFor, withSettings } from './exercise-rules.ts';
 import { scenesOf } from './scenes.ts';
 import type { Scene } from './scenes.ts';
 import { FIGURES, LESSON_LIMITS as MOST } from './types.ts';
 import type { Lesson, LessonStep } from './types.ts';
-import { askedIn } from './worlds.ts';
+import { findProofRequests } from './cap-proof.ts';
 
 type Refused = ReturnType<typeof refused>;
 
-/** Kinds of act that an exercise can leave free; a phone's acts go by its client. */
-const DEEDS: readonly Exclude<Intervention['kind'], 'invoke'>[] = [
+/** Intervention kinds that an exercise can allow. Client requests are allowed by client id instead. */
+const ALLOWABLE_KINDS: readonly Exclude<Intervention['kind'], 'invoke'>[] = [
   'cut',
   'heal',
   'crash',
@@ -44,7 +52,12 @@ const DEEDS: readonly Exclude<Intervention['kind'], 'invoke'>[] = [
 
 const may = v.exactOptional;
 const time = micros(0, LIMITS.played);
-const value = v.union([v.pipe(v.number(), v.finite('number')), text, v.boolean(), v.null()]);
+const value = v.union([
+  v.pipe(v.number(), v.finite('number')),
+  shortTextSchema,
+  v.boolean(),
+  v.null(),
+]);
 
 const among = v.union([
   v.pipe(v.number(), v.finite('number')),
@@ -53,17 +66,17 @@ const among = v.union([
   v.null(),
 ]);
 
-const conditions = list(
+const conditions = listSchema(
   v.union([
-    v.strictTuple([text, v.picklist(['is', '>=', '<=']), value]),
-    v.strictTuple([text, v.literal('in'), list(among, MOST.values, 1)]),
+    v.strictTuple([shortTextSchema, v.picklist(['is', '>=', '<=']), value]),
+    v.strictTuple([shortTextSchema, v.literal('in'), listSchema(among, MOST.values, 1)]),
   ]),
   MOST.conditions,
   1,
 );
 
-/** An intervention is judged by the engine's own schema, with a moment lent to it. */
-const deed = v.pipe(
+/** An intervention without a time, validated by the engine's schema with a placeholder time. */
+const untimedIntervention = v.pipe(
   v.looseObject({ at: may(v.never()) }),
   v.transform((fields): unknown => ({ ...fields, at: 1 })),
   intervention,
@@ -74,30 +87,30 @@ const deed = v.pipe(
 );
 
 const run = {
-  // An own scenario is judged below: inside a union its problems would have no names.
+  // An inline scenario is validated separately, because a union would hide its specific errors.
   scenario: v.union([word, v.looseObject({})]),
   mode: may(mode),
-  settings: may(list(setting, LIMITS.settings)),
+  settings: may(listSchema(setting, LIMITS.settings)),
   seed: integer(0, Number.MAX_SAFE_INTEGER),
-  interventions: may(list(intervention, MOST.acts)),
+  interventions: may(listSchema(intervention, MOST.acts)),
 };
 
 const option = v.strictObject({ say: may(word), if: conditions, reply: may(word), why: may(word) });
 
 const dimension = v.strictObject({
   say: word,
-  path: text,
-  values: list(v.union([word, integer(0, LIMITS.money)]), MOST.values, 1),
+  path: shortTextSchema,
+  values: listSchema(v.union([word, integer(0, LIMITS.money)]), MOST.values, 1),
 });
 
 const exercise = v.strictObject({
   goal: conditions,
-  may: may(list(id, LIMITS.clients)),
+  may: may(listSchema(id, LIMITS.clients)),
   hands: may(integer(0, LIMITS.interventions)),
   hint: may(word),
-  notes: may(list(v.strictObject({ if: conditions, say: word }), MOST.notes)),
-  offers: may(list(deed, MOST.offers)),
-  space: may(list(dimension, MOST.dimensions)),
+  notes: may(listSchema(v.strictObject({ if: conditions, say: word }), MOST.notes)),
+  offers: may(listSchema(untimedIntervention, MOST.offers)),
+  space: may(listSchema(dimension, MOST.dimensions)),
   answers: may(v.literal(true)),
 });
 
@@ -109,13 +122,13 @@ const step = v.strictObject({
   starts: may(time),
   shown: may(v.strictObject({ service: id, key })),
   gate: may(v.literal('hand')),
-  acts: may(list(v.looseObject({ after: time }), MOST.acts)),
+  acts: may(listSchema(v.looseObject({ after: time }), MOST.acts)),
   plays: may(time),
   holds: may(conditions),
   figure: may(
-    v.strictObject({ kind: v.picklist(FIGURES), say: word, runs: may(list(word, 2, 2)) }),
+    v.strictObject({ kind: v.picklist(FIGURES), say: word, runs: may(listSchema(word, 2, 2)) }),
   ),
-  bet: may(v.strictObject({ ask: may(word), options: list(option, MOST.options, 2) })),
+  bet: may(v.strictObject({ ask: may(word), options: listSchema(option, MOST.options, 2) })),
   exercise: may(exercise),
 });
 
@@ -128,14 +141,14 @@ const lessonSchema = v.strictObject({
   id: word,
   run: v.strictObject(run),
   starts: time,
-  steps: list(step, MOST.steps, 1),
+  steps: listSchema(step, MOST.steps, 1),
   words: may(v.strictObject({ en: words, 'hi-Latn': words, hi: words })),
 });
 
 const within = (part: string, { kind, path, parameters }: Problem): Refused =>
   refused(kind, path === '' ? part : `${part}.${path}`, parameters);
 
-/** Puts what the engine's own schemas make of scenarios and acts in their places. */
+/** Replaces inline scenarios and interventions with their validated forms. */
 function completed(shape: v.InferOutput<typeof lessonSchema>): Parsed<Lesson> {
   for (const [index, { run: written }] of [shape, ...shape.steps].entries()) {
     if (typeof written?.scenario !== 'object') continue;
@@ -146,7 +159,7 @@ function completed(shape: v.InferOutput<typeof lessonSchema>): Parsed<Lesson> {
   }
   for (const [index, { acts = [] }] of shape.steps.entries()) {
     for (const [position, { after, ...fields }] of acts.entries()) {
-      const act = parseShape(deed, fields);
+      const act = parseShape(untimedIntervention, fields);
       if (!act.ok) return within(`steps.${index}.acts.${position}`, act.problem);
       acts[position] = { after, ...act.value };
     }
@@ -154,7 +167,7 @@ function completed(shape: v.InferOutput<typeof lessonSchema>): Parsed<Lesson> {
   return passed(shape as unknown as Lesson);
 }
 
-/** The keys of `words` that a step says. */
+/** The keys of `words` that a step uses. */
 export const wordsOf = ({ say, figure, bet, exercise }: LessonStep): readonly string[] =>
   [
     say,
@@ -196,30 +209,34 @@ function checkNames(step: LessonStep, { shown }: Scene, scenario: Scenario): Ref
   return unread === undefined ? null : unknown('', 'reading', unread);
 }
 
-/** What it leaves free exists, and its own buttons keep to that. */
+/** Checks that an exercise's `may` entries exist and that they allow its `offers`. */
 function checkFree({ exercise }: LessonStep, scene: Scene, { clients }: Scenario): Refused | null {
   const { may: free, offers = [], answers } = exercise ?? {};
-  const names = ['rule', ...DEEDS, ...clients.map((client) => client.id)];
-  const stranger = free?.find((name) => !names.includes(name));
-  if (stranger !== undefined) {
+  const names = ['rule', ...ALLOWABLE_KINDS, ...clients.map((client) => client.id)];
+  const unknownName = free?.find((name) => !names.includes(name));
+  if (unknownName !== undefined) {
     const parameters = {
-      expected: ['rule', ...DEEDS, ...clients.slice(0, 2).map((client) => client.id)].join(' | '),
-      received: stranger,
+      expected: [
+        'rule',
+        ...ALLOWABLE_KINDS,
+        ...clients.slice(0, 2).map((client) => client.id),
+      ].join(' | '),
+      received: unknownName,
     };
     return refused('out-of-range', 'exercise.may', parameters);
   }
-  const barred = offers.findIndex((act) => free && !free.includes(freedomFor(act)));
+  const barred = offers.findIndex((act) => free && !free.includes(permissionFor(act)));
   if (barred >= 0)
     return refused('contradicts', `exercise.offers.${barred}`, either('exercise.may'));
-  const hasStakes = [scene, scene.before].some((one) => one && askedIn(one.run));
+  const hasStakes = [scene, scene.before].some((one) => one && findProofRequests(one.run));
   return answers && !hasStakes ? refused('missing', 'acts') : null;
 }
 
-/** Its run, and that run with all that its exercise offers. */
+/** Validates the step's run, including every setting and intervention that its exercise offers. */
 function checkRuns({ exercise }: LessonStep, { run: own, until }: Scene): Parsed<Scenario> {
   const offered = (exercise?.offers ?? []).map((act) => ({ ...act, at: until + 1 }));
   const whole = { ...own, interventions: [...own.interventions, ...offered] };
-  const cells = exercise?.space ? cellsOf(exercise.space) : [];
+  const cells = exercise?.space ? settingCombinations(exercise.space) : [];
   const unfit = cells.map((cell) => resolveScenario(withSettings(own, cell))).find(({ ok }) => !ok);
   return unfit ?? resolveScenario(whole);
 }
@@ -227,7 +244,7 @@ function checkRuns({ exercise }: LessonStep, { run: own, until }: Scene): Parsed
 function checkStep(lesson: Lesson, index: number, scenes: readonly Scene[]): Refused | null {
   const [scene, last] = [scenes[index]!, scenes[index - 1]];
   const step = lesson.steps[index]!;
-  // Only a run that begins again can lead back in time.
+  // Only a step that restarts the run (`again`) may start before the previous step's end.
   if (!step.again && scene.from < (last?.until ?? 0))
     return refused('contradicts', 'starts', { with: `steps.${index - 1}.plays`, how: 'below' });
   const unfit = checkFields(step, scene);
@@ -241,7 +258,7 @@ function checkStep(lesson: Lesson, index: number, scenes: readonly Scene[]): Ref
     : unknown('', 'words', unsaid);
 }
 
-/** Whether exactly one option of each bet is right is only known once it has run: see `walk`. */
+/** Validates a lesson without running it. `walkLesson` finds each bet's correct options. */
 export function parseLesson(data: unknown): Parsed<Lesson> {
   const shape = parseShape(lessonSchema, data);
   const lesson = shape.ok ? completed(shape.value) : shape;

@@ -3,7 +3,7 @@ import type { OperationRecord } from '../history/history.ts';
 import { breaches } from '../measure/invariants.ts';
 import type { InvariantName } from '../measure/invariants.ts';
 import type { Measures } from '../measure/measures.ts';
-import { olderThanTold } from '../measure/read-back.ts';
+import { countOlderThanStated } from '../measure/read-back.ts';
 import { evaluate } from '../reading/evaluate.ts';
 import { sidesNow } from '../reading/replica-view.ts';
 import { operationsOf } from '../reading/select.ts';
@@ -11,39 +11,39 @@ import type { Reading } from '../reading/types.ts';
 import { missingIn } from '../scenario/missing.ts';
 import { moneyIn } from '../scenario/money.ts';
 import type { Simulation } from '../scenario/simulation.ts';
-import type { Intervention, Looked, Scenario } from '../scenario/types.ts';
-import { READINGS, readingOf } from './names.ts';
-import type { ReadingKind } from './names.ts';
-import type { Sitting } from './scenes.ts';
-import type { ReadingValue, Readings } from './types.ts';
-import { faultless, stakesIn } from './worlds.ts';
-import type { Stakes } from './worlds.ts';
+import type { Intervention, ScenarioFocus, Scenario } from '../scenario/types.ts';
+import { LESSON_READINGS, readingOf } from './reading-names.ts';
+import type { ReadingKind } from './reading-names.ts';
+import type { RunMoment } from './scenes.ts';
+import type { ReadingValue, LessonReadings } from './types.ts';
+import { countSoundReplies, proofSetupIn } from './cap-proof.ts';
+import type { ProofSetup } from './cap-proof.ts';
 
-/** A run where it stands, and the service that is read. */
-export interface Observed extends Looked {
+/** A simulation at its current time, with the service and key that readings refer to. */
+export interface Observed extends ScenarioFocus {
   readonly simulation: Simulation;
   readonly acts: readonly Intervention[];
   readonly history: readonly OperationRecord[];
   readonly measures: Measures;
 }
 
-function lookedIn({ shown, services, clients }: Scenario): Looked {
+function lookedIn({ shown, services, clients }: Scenario): ScenarioFocus {
   const service = Object.keys(services)[0]!;
   const owner = clients.find((one) => one.service === service && one.key !== undefined);
   return shown ?? { service, key: owner?.key ?? Object.keys(services[service]!.initial)[0] ?? '' };
 }
 
-/** Valid until the simulation goes on. */
-export function observe(simulation: Simulation, { run, shown }: Sitting): Observed {
+/** Captures the simulation for readings. The result is valid until the simulation advances. */
+export function observe(simulation: Simulation, { run, shown }: RunMoment): Observed {
   const { service, key } = shown ?? lookedIn(simulation.scenario);
   const history = simulation.history.filter((one) => one.service === service);
   const measures = simulation.measures({ service, has: () => true });
   return { simulation, service, key, acts: run.interventions, history, measures };
 }
 
-/** Of this run, or else of the one that was left. */
-export const stakesOf = (seen: Observed, left: Observed | null): Stakes | null =>
-  stakesIn(seen.simulation) ?? (left && stakesIn(left.simulation));
+/** The CAP proof setup of this run, or else of the previous run. */
+export const stakesOf = (seen: Observed, left: Observed | null): ProofSetup | null =>
+  proofSetupIn(seen.simulation) ?? (left && proofSetupIn(left.simulation));
 
 function lastCut({ simulation: { scenario, now }, acts }: Observed): number {
   const cuts = [...scenario.timeline, ...acts].filter(
@@ -100,7 +100,7 @@ const isShortForm = (kind: ReadingKind): kind is keyof typeof SHORT_FORMS => kin
 /** Lessons count in whole milliseconds, and in whole percent rounded down. */
 function valueOf(kind: keyof typeof SHORT_FORMS, seen: Observed, id = ''): number | null {
   const { value } = evaluate(SHORT_FORMS[kind](seen, id), seen.simulation);
-  const { unit } = READINGS[kind];
+  const { unit } = LESSON_READINGS[kind];
   if (value === null) return null;
   if (unit === 'percent') return Math.floor(100 * value + 1e-9);
   return unit === 'ms' ? Math.round(value) : value;
@@ -121,7 +121,7 @@ function read(kind: ReadingKind, seen: Observed, id: string, left: Observed | nu
     }
     case 'faultless': {
       const stakes = stakesOf(seen, left);
-      return stakes && faultless(stakes, isWhole());
+      return stakes && countSoundReplies(stakes, isWhole());
     }
     // Unlike the measure `breaches`: of any invariant, for one service, and with no time to converge.
     case 'broken':
@@ -130,14 +130,18 @@ function read(kind: ReadingKind, seen: Observed, id: string, left: Observed | nu
         measures,
         isWhole(),
         () => missingIn(simulation),
-        () => olderThanTold(history),
+        () => countOlderThanStated(history),
         () => moneyIn(simulation)?.made ?? 0,
       );
   }
 }
 
-/** `left`: the run that `before.` is about. A name that is no reading reads as null. */
-export function readAll(names: readonly string[], seen: Observed, left: Observed | null): Readings {
+/** Evaluates the named readings; unknown names give null. `before.` names read the previous run. */
+export function readAll(
+  names: readonly string[],
+  seen: Observed,
+  left: Observed | null,
+): LessonReadings {
   const readOne = (name: string): ReadingValue => {
     const reading = readingOf(name);
     const from = reading?.before ? left : seen;

@@ -1,38 +1,41 @@
-/** A lesson as data: a run, steps, words. It has no code, and no field that says which option is right. */
+/** The lesson format: a run, steps and texts. No field marks a bet's correct option; the run decides. */
 import type { Micros } from '../model.ts';
 import type { Condition, ReadingValue, Values } from '../reading/conditions.ts';
-import type { Intervention, Looked, Run } from '../scenario/types.ts';
+import type { Intervention, ScenarioFocus, Run } from '../scenario/types.ts';
 
 export type { Condition, ReadingValue };
 
 /** The values of readings, by name. */
-export type Readings = Values;
+export type LessonReadings = Values;
 
 type Untimed<Act> = Act extends Intervention ? Omit<Act, 'at'> : never;
 
-/** An intervention without its moment. */
-export type LessonDeed = Untimed<Intervention>;
-/** `after`: from the beginning of its step. */
-export type LessonAct = LessonDeed & { readonly after: Micros };
+/** An intervention without a time. */
+export type LessonIntervention = Untimed<Intervention>;
+/** An intervention with its delay from the start of the step. */
+export type TimedLessonIntervention = LessonIntervention & { readonly after: Micros };
 
 export interface BetOption {
-  /** A key of `words`; absent: the page says its first condition, in the reader's language. */
+  /** The label's key in `words`. If absent, the page describes the option's first condition. */
   readonly say?: string;
-  /** It is right if all of these hold at the end of the step. */
+  /** The option is correct if all these conditions hold at the end of the step. */
   readonly if: readonly Condition[];
-  /** Said to whoever chose it, if it was wrong. */
+  /** Text key of the feedback for learners who chose this option, if it is wrong. */
   readonly reply?: string;
-  /** Said if it was right, to whoever gets no reply: one can be right for a wrong reason. */
+  /**
+   * Text key of the explanation if this option is correct. Shown to learners who get no `reply`, since they may be
+   * right for the wrong reason.
+   */
   readonly why?: string;
 }
 
 export interface Bet {
-  /** Absent: the page names the first reading. */
+  /** Text key of the question. If absent, the page names the first reading. */
   readonly ask?: string;
   readonly options: readonly BetOption[];
 }
 
-/** A setting that the reader chooses, and that the page can try out by itself. */
+/** A setting that the learner chooses. The page can also try all its values automatically. */
 export interface Dimension {
   readonly say: string;
   readonly path: string;
@@ -41,76 +44,75 @@ export interface Dimension {
 
 export interface Exercise {
   readonly goal: readonly Condition[];
-  /** Kinds of intervention, clients whose phones may be used, and `rule`; absent: all of them. */
+  /** What the learner may use: intervention kinds, client ids, and `rule` for the mode. Default: all. */
   readonly may?: readonly string[];
-  /** How many acts at most. */
+  /** Maximum number of interventions. */
   readonly hands?: number;
   readonly hint?: string;
-  /** The first whose conditions hold of the reader's run stands in the caption's place. */
+  /** The first note whose conditions hold in the learner's run replaces the caption. */
   readonly notes?: readonly { readonly if: readonly Condition[]; readonly say: string }[];
-  /** Acts that get a button of their own. */
-  readonly offers?: readonly LessonDeed[];
+  /** Interventions that get their own button. */
+  readonly offers?: readonly LessonIntervention[];
   readonly space?: readonly Dimension[];
-  /** The reader answers for two machines; see worlds.ts. */
+  /** If set, the learner chooses the replies of two replicas; see cap-proof.ts. */
   readonly answers?: true;
 }
 
-/** `interventions`: what has happened before the lesson begins. */
+/** A lesson's run. Its `interventions` happen before the lesson begins. */
 export type LessonRun = Pick<Run, 'scenario' | 'mode' | 'seed'> &
   Partial<Pick<Run, 'settings' | 'interventions'>>;
 
 export const FIGURES = ['reach', 'quorums', 'writes', 'sum', 'newest', 'paths', 'latency'] as const;
 export type FigureKind = (typeof FIGURES)[number];
 
-/** A picture of the run at the end of a step. */
-export interface Figure {
+/** A diagram of the run at the end of a step. */
+export interface LessonFigure {
   readonly kind: FigureKind;
-  /** Its title: a key of `words`. */
+  /** The title's key in `words`. */
   readonly say: string;
-  /** Keys of `words` that name the run before and this one, where it compares them. */
+  /** For a figure that compares runs: the `words` keys naming the previous and the current run. */
   readonly runs?: readonly string[];
 }
 
 export interface LessonStep {
-  /** Its caption: a key of `words`; absent: the page names its acts. */
+  /** The caption's key in `words`. If absent, the page describes the step's interventions. */
   readonly say?: string;
-  /** The caption is set as large as the page allows. */
+  /** Shows the caption in the largest type that fits. */
   readonly large?: true;
-  /** From zero, under the same weather. */
+  /** Restarts the run from time zero with the same seed. */
   readonly again?: true;
-  /** What differs from here on. Without `again` the acts so far are played under it. */
+  /** Changes to the run from this step on. Without `again`, earlier interventions are replayed. */
   readonly run?: Partial<LessonRun>;
-  /** Where it begins; absent: where the last one ended, and with `again` at the lesson's `starts`. */
+  /** Start time. Default: the end of the previous step, or the lesson's `starts` with `again`. */
   readonly starts?: Micros;
-  /** What signs, phones and readings are about from here on. */
-  readonly shown?: Looked;
-  /** Time holds until the reader makes the first act. */
+  /** The service and key that value labels, phones and readings refer to from this step on. */
+  readonly shown?: ScenarioFocus;
+  /** Pauses the simulation until the learner triggers the step's first intervention. */
   readonly gate?: 'hand';
-  readonly acts?: readonly LessonAct[];
-  /** Model time until the step holds. */
+  readonly acts?: readonly TimedLessonIntervention[];
+  /** The step's duration in simulated time. */
   readonly plays?: Micros;
-  /** Without these, at the end of the step, its caption would be untrue. */
+  /** Conditions that must hold at the end of the step for its caption to be true. */
   readonly holds?: readonly Condition[];
-  readonly figure?: Figure;
+  readonly figure?: LessonFigure;
   readonly bet?: Bet;
   readonly exercise?: Exercise;
 }
 
-/** Texts by their keys. `title` names the lesson; `{reading}` is filled in, if the step `holds` it. */
+/** Texts by key; `title` is the lesson's name. `{reading}` is filled in if the step's `holds` uses it. */
 export type LessonWords = Readonly<Record<string, string>>;
 
 export interface Lesson {
   readonly version: 1;
   readonly id: string;
   readonly run: LessonRun;
-  /** The moment at which the first step begins. */
+  /** Start time of the first step. */
   readonly starts: Micros;
   readonly steps: readonly LessonStep[];
-  /** By language. Built-in lessons have theirs in the page's catalogues. */
+  /** Texts by language. Built-in lessons keep theirs in the page's translation catalogues. */
   readonly words?: Readonly<Partial<Record<'en' | 'hi-Latn' | 'hi', LessonWords>>>;
 }
 
-/** What a lesson may ask for at most. */
 export const LESSON_LIMITS = {
   steps: 24,
   acts: 32,
@@ -121,6 +123,6 @@ export const LESSON_LIMITS = {
   dimensions: 2,
   values: 8,
   words: 200,
-  /** Characters of one text. */
+  /** Maximum characters per text. */
   text: 240,
 } as const;

@@ -1,31 +1,31 @@
-/** A lesson run without a screen: each step's readings, which option is right, what settings can reach. */
+/** Runs a lesson headlessly: each step's readings, the correct bet options, and which settings solve an exercise. */
 import { createSimulation } from '../scenario/create.ts';
-import { isSameButHands, sameUntil } from '../scenario/same.ts';
+import { isSameExceptInterventions, sameUntil } from '../scenario/same.ts';
 import type { Simulation } from '../scenario/simulation.ts';
 import type { Run, Setting } from '../scenario/types.ts';
 import { allMet, readingsIn } from '../reading/conditions.ts';
 import { conditionsOf } from './goals.ts';
-import { drawingOf } from './figures.ts';
-import type { Drawing } from './figures.ts';
+import { figureDataOf } from './figures.ts';
+import type { FigureData } from './figures.ts';
 import { observe, readAll, stakesOf } from './short-forms.ts';
 import type { Observed } from './short-forms.ts';
-import { cellsOf, withSettings } from './rules.ts';
+import { settingCombinations, withSettings } from './exercise-rules.ts';
 import { scenesOf } from './scenes.ts';
-import type { Scene, Sitting } from './scenes.ts';
-import type { Exercise, FigureKind, Lesson, LessonStep, Readings } from './types.ts';
-import { judgeAnswers } from './worlds.ts';
-import type { Judged, Stakes } from './worlds.ts';
+import type { Scene, RunMoment } from './scenes.ts';
+import type { Exercise, FigureKind, Lesson, LessonStep, LessonReadings } from './types.ts';
+import { checkAllProofReplies } from './cap-proof.ts';
+import type { ProofAttempt, ProofSetup } from './cap-proof.ts';
 
-/** Brings runs to their moments; goes on from the last one where the next has the same past. */
-export class Runner {
+/** Simulates runs up to a given time, reusing the last simulation if it is a prefix of the next. */
+export class LessonRunner {
   private last: { readonly run: Run; readonly simulation: Simulation } | null = null;
 
-  /** Valid until the next call. Throws for a run that does not resolve. */
-  at({ run, until, shown }: Sitting): Observed {
+  /** Simulates `run` up to `until`. The result is valid until the next call. Throws if the run is invalid. */
+  at({ run, until, shown }: RunMoment): Observed {
     const { last } = this;
     const goesOn =
       last &&
-      isSameButHands(last.run, run) &&
+      isSameExceptInterventions(last.run, run) &&
       last.simulation.now <= Math.min(until, sameUntil(last.run.interventions, run.interventions));
     const simulation = goesOn ? last.simulation : createSimulation({ ...run, interventions: [] });
     for (const act of run.interventions) {
@@ -39,89 +39,99 @@ export class Runner {
   }
 }
 
-/** Reads runs beside the ones that were left for them. */
-export class Reader {
-  private readonly own = new Runner();
-  private readonly left = new Runner();
+/** Evaluates readings and figures on a step's run and, for comparisons, on the previous run. */
+export class LessonEvaluator {
+  private readonly current = new LessonRunner();
+  private readonly previous = new LessonRunner();
 
-  /** `before` is only run if a reading needs it. */
-  read(names: readonly string[], sitting: Sitting, before: Sitting | null): Readings {
+  /** Evaluates the named readings. `before` is simulated only if a reading needs it. */
+  read(names: readonly string[], moment: RunMoment, before: RunMoment | null): LessonReadings {
     const compares = names.some((name) => /^(before\.|dearerMs|faultless)/.test(name));
-    return readAll(names, this.own.at(sitting), before && compares ? this.left.at(before) : null);
+    return readAll(
+      names,
+      this.current.at(moment),
+      before && compares ? this.previous.at(before) : null,
+    );
   }
 
-  hashAt(sitting: Sitting): string {
-    return this.own.at(sitting).simulation.traceHash();
+  hashAt(moment: RunMoment): string {
+    return this.current.at(moment).simulation.traceHash();
   }
 
-  drawing(kind: FigureKind, { before, ...sitting }: Scene): Drawing {
-    return drawingOf(kind, this.own.at(sitting), () => before && this.left.at(before));
+  drawing(kind: FigureKind, { before, ...moment }: Scene): FigureData {
+    return figureDataOf(kind, this.current.at(moment), () => before && this.previous.at(before));
   }
 
-  stakes({ before, ...sitting }: Scene): Stakes | null {
-    return stakesOf(this.own.at(sitting), before && this.left.at(before));
+  proofSetup({ before, ...moment }: Scene): ProofSetup | null {
+    return stakesOf(this.current.at(moment), before && this.previous.at(before));
   }
 }
 
-/** All answers that a person can give for two machines, each judged in both worlds. */
-export interface Desk {
-  /** The client who pays, and the one who then asks. */
+/** Data of the CAP proof exercise: every pair of replies, each checked in both worlds. */
+export interface ProofExercise {
+  /** Id of the paying client. `asker` is the client who then reads the balance. */
   readonly payer: string;
   readonly asker: string;
-  readonly judged: readonly Judged[];
+  readonly judged: readonly ProofAttempt[];
 }
 
-/** A step at its end. */
-export interface Marked {
-  readonly readings: Readings;
-  /** Whether its caption is true of this run. */
+export interface StepResult {
+  readonly readings: LessonReadings;
+  /** True if the step's `holds` conditions are met, so its caption is accurate. */
   readonly holds: boolean;
-  /** Positions of the options that are right: one, in a sound lesson. */
+  /** Indices of the correct bet options: exactly one in a valid lesson. */
   readonly right: readonly number[];
   readonly hash: string;
-  readonly desk: Desk | null;
-  readonly drawing: Drawing | null;
+  readonly desk: ProofExercise | null;
+  readonly drawing: FigureData | null;
 }
 
-const deskOf = (stakes: Stakes | null): Desk | null =>
-  stakes && {
-    payer: stakes.payment.client,
-    asker: stakes.check.client,
-    judged: judgeAnswers(stakes),
+const proofExerciseOf = (setup: ProofSetup | null): ProofExercise | null =>
+  setup && {
+    payer: setup.payment.client,
+    asker: setup.check.client,
+    judged: checkAllProofReplies(setup),
   };
 
-export function markStep(step: LessonStep, scene: Scene, reader = new Reader()): Marked {
-  const readings = reader.read(readingsIn(conditionsOf(step)), scene, scene.before);
+export function markStep(
+  step: LessonStep,
+  scene: Scene,
+  evaluator = new LessonEvaluator(),
+): StepResult {
+  const readings = evaluator.read(readingsIn(conditionsOf(step)), scene, scene.before);
   const options = step.bet?.options ?? [];
   return {
     readings,
     holds: allMet(step.holds ?? [], readings),
     right: options.flatMap((option, index) => (allMet(option.if, readings) ? [index] : [])),
-    hash: reader.hashAt(scene),
-    desk: step.exercise?.answers ? deskOf(reader.stakes(scene)) : null,
-    drawing: step.figure ? reader.drawing(step.figure.kind, scene) : null,
+    hash: evaluator.hashAt(scene),
+    desk: step.exercise?.answers ? proofExerciseOf(evaluator.proofSetup(scene)) : null,
+    drawing: step.figure ? evaluator.drawing(step.figure.kind, scene) : null,
   };
 }
 
-/** Each step in turn, of a lesson that `parseLesson` has passed. */
-export function* walk(lesson: Lesson): Generator<Marked> {
-  const reader = new Reader();
+/** Evaluates each step in order. The lesson must have passed `parseLesson`. */
+export function* walkLesson(lesson: Lesson): Generator<StepResult> {
+  const evaluator = new LessonEvaluator();
   for (const [index, scene] of scenesOf(lesson).entries())
-    yield markStep(lesson.steps[index]!, scene, reader);
+    yield markStep(lesson.steps[index]!, scene, evaluator);
 }
 
-export interface Cell {
+export interface SettingsOutcome {
   readonly settings: readonly Setting[];
-  readonly readings: Readings;
+  readonly readings: LessonReadings;
   readonly solves: boolean;
 }
 
-/** The step's own acts under every setting of the exercise's space. */
-export function* trySpace({ goal, space = [] }: Exercise, scene: Scene): Generator<Cell> {
-  const reader = new Reader();
-  for (const settings of cellsOf(space)) {
-    const sitting = { ...scene, run: withSettings(scene.run, settings) };
-    const readings = reader.read(readingsIn(goal), sitting, scene.before);
+/** Runs the step under every combination of the exercise's settings. */
+export function* trySpace(
+  { goal, space = [] }: Exercise,
+  scene: Scene,
+): Generator<SettingsOutcome> {
+  const evaluator = new LessonEvaluator();
+  for (const settings of settingCombinations(space)) {
+    const moment = { ...scene, run: withSettings(scene.run, settings) };
+    const readings = evaluator.read(readingsIn(goal), moment, scene.before);
     yield { settings, readings, solves: allMet(goal, readings) };
   }
 }

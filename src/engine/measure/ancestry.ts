@@ -1,54 +1,56 @@
 /**
- * Which version descends from which, for measurement only. A payment is worked out from the one version it
- * saw, and holds that and no other. What overwrites takes the place of all its client had written or read,
- * and of what its coordinator held when the request came.
+ * Tracks which version descends from which, for measurement only. A payment descends only from the version it
+ * read. A blind write descends from everything its client had written or read, and from what its coordinator held
+ * when the request arrived.
  */
 import { ByOperation } from '../history/by-operation.ts';
 import { appended, INITIAL } from '../model.ts';
 import type { ClientId, Key, VersionId } from '../model.ts';
 
 /**
- * What is known of a version; replaced, never changed, so that clones share it. All but `met`, a mark
- * of the last search that came by: searches end before anything else happens.
+ * A version's node in the ancestry graph, shared by clones. Immutable except for `met`, the id of the last search
+ * that visited it, which is safe to share because searches never interleave.
  */
-interface Known {
+interface VersionNode {
   readonly parents: readonly VersionId[];
-  /** Order in which versions first appeared on a replica, parents before their children; -1: not yet. */
+  /** Order of first appearance on a replica (parents before children); -1 if it has not appeared. */
   readonly birth: number;
   met: number;
 }
 
-/** So many versions a session knows of a key before those that others descend from are left out. */
-const CONTEXT_MOST = 8;
+/** Once a session knows this many versions of a key, redundant ancestors are pruned. */
+const CONTEXT_PRUNE_SIZE = 8;
 const NONE: readonly VersionId[] = [];
 
 let searches = 0;
 
 export class Ancestry {
-  private versions = new ByOperation<Known>();
+  private versions = new ByOperation<VersionNode>();
   private birthCount = 0;
-  /** By key and client: what the session knows of the key. */
+  /** The versions that each session has seen, by key and then client. */
   private contexts = new Map<Key, (readonly VersionId[] | undefined)[]>();
 
   constructor() {
     this.born(INITIAL);
   }
 
-  /** A client sets out to write: the new version descends from all its session knows. */
+  /** Called when a client starts a write: the new version descends from all its session has seen. */
   begin(version: VersionId, client: ClientId, key: Key): void {
     const known = this.contexts.get(key)?.[client];
     if (known) this.set(version, known, this.birthOf(version));
   }
 
-  /** The session now knows `version`, and what it descends from. */
+  /** Records that the client's session has seen `version`, and so its ancestors. */
   learn(version: VersionId, client: ClientId, key: Key): void {
     let contexts = this.contexts.get(key);
     if (!contexts) this.contexts.set(key, (contexts = []));
     const known = contexts[client] ?? NONE;
     if (known.includes(version)) return;
-    // An ancestor of the others says nothing more, but to look for it each time costs too much.
+    // Ancestors of `version` are redundant, but pruning them on every call is too slow.
     const news =
-      known.length < CONTEXT_MOST ? known : known.filter((old) => !this.isAncestor(old, version));
+      known.length < CONTEXT_PRUNE_SIZE
+        ? known
+        : known.filter((old) => !this.isAncestor(old, version));
     contexts[client] = appended(news, version);
   }
 
@@ -62,7 +64,7 @@ export class Ancestry {
     return this.versions.get(version)?.parents ?? NONE;
   }
 
-  /** The version is on a replica. True the first time. */
+  /** Records that the version has appeared on a replica. Returns true the first time. */
   born(version: VersionId): boolean {
     if (this.isBorn(version)) return false;
     this.set(version, this.parentsOf(version), this.birthCount++);
@@ -73,7 +75,7 @@ export class Ancestry {
     return this.birthOf(version) >= 0;
   }
 
-  /** Those of `candidates` that are `version` or that it descends from. */
+  /** Returns the `candidates` that are `version` or its ancestors. */
   among(candidates: ReadonlySet<VersionId>, version: VersionId): VersionId[] {
     let oldest = Infinity;
     for (const each of candidates) oldest = Math.min(oldest, this.birthOf(each));
@@ -85,10 +87,10 @@ export class Ancestry {
     return found;
   }
 
-  /** Whether `version` is `ancestor` or descends from it. */
+  /** True if `version` is `ancestor` or descends from it. */
   isAncestor(ancestor: VersionId, version: VersionId): boolean {
     if (ancestor === version || ancestor === INITIAL) return true;
-    // Nearly always it is a parent, or nothing is known of either.
+    // Fast path: `ancestor` is usually a direct parent.
     if (this.parentsOf(version).includes(ancestor)) return true;
     return this.search(version, this.birthOf(ancestor), (each) => each === ancestor);
   }
@@ -102,8 +104,8 @@ export class Ancestry {
   }
 
   /**
-   * Shows `version` and what it descends from, until `ends` says so. Nothing born before `oldest` is
-   * looked at, since nothing born before an ancestor descends from it.
+   * Visits `version` and its ancestors until `ends` returns true. Skips versions born before `oldest`, which
+   * cannot descend from the ancestor being sought.
    */
   private search(
     version: VersionId,

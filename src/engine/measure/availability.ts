@@ -1,4 +1,4 @@
-/** Outcomes counted as the history grows: overall, by place, and by the theorem's definitions. */
+/** Counts operation outcomes overall, by client site, and by each formal definition of availability. */
 import type { OperationRecord } from '../history/history.ts';
 import { clientOf } from '../model.ts';
 import type { OperationId } from '../model.ts';
@@ -7,13 +7,13 @@ import type { Availability, Measures } from './measures.ts';
 
 type Formal = 'total' | 'sticky' | 'majority';
 type Count = { answered: number; closed: number };
-/** No operation has this id. */
-const NOTHING: OperationId = 0;
+/** Sentinel id: no operation has it. */
+const NO_OPERATION: OperationId = 0;
 const none = (): Count => ({ answered: 0, closed: 0 });
 const copied = (counts: readonly Count[]): Count[] => counts.map((count) => ({ ...count }));
 
-/** Answered in time: the system said yes, or said no. */
-export function answered(record: OperationRecord): boolean {
+/** True if the operation got a definite reply in time: `ok` or `declined`. */
+export function isServed(record: OperationRecord): boolean {
   return record.outcome === 'ok' || record.outcome === 'declined';
 }
 
@@ -22,7 +22,7 @@ export class AvailabilityMeter {
   private open = 0;
   private byPlace: Count[] = [];
   private formal: Record<Formal, Count> = { total: none(), sticky: none(), majority: none() };
-  /** By client, the operation it waits for, and the definitions that hold of it, as marks. */
+  /** By client: its pending operation. `holding` has that operation's availability `MARK` bits. */
   private waiting: OperationId[] = [];
   private holding: number[] = [];
 
@@ -31,32 +31,32 @@ export class AvailabilityMeter {
     this.open++;
     const client = clientOf(id);
     while (this.waiting.length <= client) {
-      this.waiting.push(NOTHING);
+      this.waiting.push(NO_OPERATION);
       this.holding.push(0);
     }
     this.waiting[client] = id;
     this.holding[client] = ownReplicaLive ? MARK.sticky : 0;
   }
 
-  /** A live replica got the request; `majority`: it could then reach a majority. */
+  /** Called when a live replica receives the request. `majority`: that replica can reach a majority. */
   received(id: OperationId, majority: boolean): void {
     const client = clientOf(id);
-    // One that is given up may still arrive.
+    // A request may still arrive after its client has timed out.
     if (this.waiting[client] !== id) return;
     this.holding[client]! |= MARK.total | (majority ? MARK.majority : 0);
   }
 
-  /** Returns the definitions that count the operation, as marks. */
+  /** Returns the `MARK` bits of the availability definitions that count this operation. */
   finished(record: OperationRecord): number {
     if (record.outcome === null) throw new Error(`operation ${record.id} is still open`);
     this.open--;
     this.operations[record.outcome]++;
-    const yes = answered(record);
+    const yes = isServed(record);
     add(this.byPlace, record.place, yes);
     const all = this.holding[record.client]!;
-    // Who cannot reach his replica does not keep to it: no system could answer.
+    // A request that reached no live replica is not counted even as sticky: no system could serve it.
     const marks = (all & MARK.total) === 0 ? 0 : all;
-    this.waiting[record.client] = NOTHING;
+    this.waiting[record.client] = NO_OPERATION;
     const { total, sticky, majority } = this.formal;
     if (marks & MARK.total) close(total, yes);
     if (marks & MARK.sticky) close(sticky, yes);
@@ -68,7 +68,7 @@ export class AvailabilityMeter {
     const all = (counts: readonly Count[]): Availability[] =>
       Array.from({ length: places }, (_, place) => ({ ...(counts[place] ?? none()) }));
     return {
-      // An operation open at the end is unknown, so that invoked is the sum.
+      // Pending operations count as unknown, so that the outcomes add up to `invoked`.
       operations: { ...this.operations, unknown: this.operations.unknown + this.open },
       byPlace: all(this.byPlace),
       formal: {
@@ -106,7 +106,7 @@ function close(count: Count, yes: boolean): void {
   if (yes) count.answered++;
 }
 
-/** Share answered, and the place where it is lowest; null before anything closed. */
+/** Returns the site with the lowest availability, or null if no operation has finished. */
 export function worstPlace(
   byPlace: readonly Availability[],
 ): { readonly place: number; readonly share: number } | null {
@@ -119,7 +119,7 @@ export function worstPlace(
   return worst;
 }
 
-/** Answered of closed over all places; null before anything closed. */
+/** Returns the availability over all sites, or null if no operation has finished. */
 export function overall(byPlace: readonly Availability[]): number | null {
   let yes = 0;
   let closed = 0;

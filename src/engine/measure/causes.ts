@@ -1,6 +1,6 @@
 /**
- * Why an answer missed a version: of the messages that carried it towards the replicas that answered, the
- * first reason that holds. A fork is read as the later update missing the earlier one.
+ * Finds why a reply missed a version, from the messages that carried it towards the replying replicas. The first
+ * matching reason wins. A fork counts as the later update missing the earlier one.
  */
 import type { Violation } from '../checker/verdict.ts';
 import { ByOperation } from '../history/by-operation.ts';
@@ -9,18 +9,18 @@ import type { History } from '../history/recorder.ts';
 import type { HostPair, PairFault } from '../kernel/pairs.ts';
 import type { Slot } from '../kernel/ports.ts';
 import type { Micros, OperationId, ReplicaId, VersionId } from '../model.ts';
-import type { Carriage, Carrier } from './carriage.ts';
-import { Eras } from './eras.ts';
-import { Hindrances } from './hindrances.ts';
-import type { Hindrance } from './hindrances.ts';
+import type { Propagation, Carrier } from './propagation.ts';
+import { CutIntervals } from './cut-intervals.ts';
+import { FaultIntervals } from './fault-intervals.ts';
+import type { FaultInterval } from './fault-intervals.ts';
 import { Leases } from './leases.ts';
 import { LocalReads } from './local-reads.ts';
 import type { ViolationCause } from './measures.ts';
-import { readerOf } from './misled.ts';
-import type { OrderOf } from './misled.ts';
+import { readerOf } from './violation-subject.ts';
+import type { OrderOf } from './violation-subject.ts';
 import type { World } from './world.ts';
 
-/** Where a write began: its coordinator, and whether that keeps a copy for itself. */
+/** A write's coordinator and start time. `keeps` is true if the coordinator also stores the key. */
 interface Origin {
   readonly slot: Slot;
   readonly at: Micros;
@@ -29,14 +29,14 @@ interface Origin {
 
 interface Outage {
   readonly from: Micros;
-  /** Infinity while it lasts. */
+  /** Infinity while the outage lasts. */
   to: Micros;
 }
 
-/** For so long may a replica be taken for unreachable after the reason for it has passed. */
+/** How long a replica may still be suspected as unreachable after the fault has ended. */
 const SUSPICION: Micros = 1_000_000;
 
-/** What became of a message, in the order in which it is asked for. */
+/** Each cause kind with the message fates that imply it, in order of precedence. */
 const FATES: readonly (readonly [ViolationCause['kind'], ...Carrier['fate'][]])[] = [
   ['crash', 'down'],
   ['cut', 'cut', 'block'],
@@ -44,21 +44,21 @@ const FATES: readonly (readonly [ViolationCause['kind'], ...Carrier['fate'][]])[
   ['overload', 'overload'],
 ];
 
-/** How many conflicts deep a cause is looked for. */
+/** Maximum length of the chain of write conflicts that is followed to find a cause. */
 const DEPTH = 8;
 
-interface Judged {
+interface Candidate {
   readonly cause: ViolationCause;
-  /** When it would have arrived without its fate. */
+  /** When the message would have arrived had nothing stopped it. */
   readonly dueAt: Micros;
 }
 
-/** A reader, the write it should have seen, and where to look. */
+/** A reader, the write that it missed, and the evidence to search. */
 interface Miss {
   readonly reader: OperationRecord;
   readonly write: OperationRecord;
   readonly history: History;
-  readonly carriage: Carriage;
+  readonly carriage: Propagation;
   readonly orderOf: OrderOf;
   readonly depth: number;
 }
@@ -67,28 +67,28 @@ export class Causes {
   private readonly world: World;
   private origins = new ByOperation<Origin>();
   private answers = new ByOperation<Micros>();
-  /** When a version first was on a replica; it first is on its coordinator. */
+  /** When each version first appeared on a replica, which is always its coordinator. */
   private appearances = new ByOperation<Micros>();
-  /** By slot, every crash so far. */
+  /** Every outage so far, by slot. */
   private outages: Outage[][];
-  /** Replicas that had been away for too long for a hint of the write. */
+  /** By write: the replicas that got no hint because they had been down too long. */
   private notHintedFor = new ByOperation<readonly Slot[]>();
-  readonly eras: Eras;
-  private readonly hindrances: Hindrances;
+  readonly eras: CutIntervals;
+  private readonly faultIntervals: FaultIntervals;
   readonly leases: Leases;
   localReads = new LocalReads();
-  /** Names of the services that answer, or have answered, without a majority. */
+  /** Names of the services that reply, or once replied, without consensus. */
   private weak: ReadonlySet<string>;
 
   constructor(
     world: World,
-    eras = new Eras(world),
-    hindrances = new Hindrances(),
+    eras = new CutIntervals(world),
+    faultIntervals = new FaultIntervals(),
     leases = new Leases(world),
   ) {
     this.world = world;
     this.eras = eras;
-    this.hindrances = hindrances;
+    this.faultIntervals = faultIntervals;
     this.leases = leases;
     this.outages = world.slots.map(() => []);
     this.weak = new Set(
@@ -100,7 +100,7 @@ export class Causes {
     const copy = new Causes(
       this.world,
       this.eras.clone(),
-      this.hindrances.clone(),
+      this.faultIntervals.clone(),
       this.leases.clone(),
     );
     copy.origins = this.origins.clone();
@@ -113,7 +113,7 @@ export class Causes {
     return copy;
   }
 
-  /** Another protocol answers for a service: one of the two is no Raft. */
+  /** Called on a mode switch. The old or the new protocol is not Raft, so the service counts as weak. */
   switched(service: number): void {
     this.weak = new Set([...this.weak, this.world.services[service]!.name]);
   }
@@ -148,30 +148,35 @@ export class Causes {
     return this.outages[slot]!.some((outage) => outage.from >= from && outage.from <= to);
   }
 
-  /** The fibres that are cut changed. */
+  /** Called when the set of cut links changes. */
   cutChanged(since: Micros, labels: readonly number[], cut: ReadonlySet<number>): void {
     this.eras.began(since, labels, cut);
   }
 
   pairChanged(now: Micros, fault: PairFault, [from, to]: HostPair, on: boolean): void {
-    if (on) this.hindrances.began(fault, from, to, now);
-    else this.hindrances.ended(fault, from, to, now);
+    if (on) this.faultIntervals.began(fault, from, to, now);
+    else this.faultIntervals.ended(fault, from, to, now);
   }
 
   paused(slot: Slot, now: Micros): void {
-    this.hindrances.began('pause', this.hostOf(slot), -1, now);
+    this.faultIntervals.began('pause', this.hostOf(slot), -1, now);
   }
 
   resumed(slot: Slot, now: Micros): void {
-    this.hindrances.ended('pause', this.hostOf(slot), -1, now);
+    this.faultIntervals.ended('pause', this.hostOf(slot), -1, now);
   }
 
   private hostOf(slot: Slot): number {
     return this.world.slots[slot]!.host;
   }
 
-  /** Names the cause of a violation the live check has just reported. */
-  of(violation: Violation, history: History, carriage: Carriage, orderOf: OrderOf): ViolationCause {
+  /** Returns the cause of a violation that the live checker has just reported. */
+  of(
+    violation: Violation,
+    history: History,
+    propagation: Propagation,
+    orderOf: OrderOf,
+  ): ViolationCause {
     const { reader, missed } = readerOf(violation, history, orderOf);
     const write = missed === undefined ? undefined : history.operation(missed);
     if (violation.kind === 'thin-air' || !reader) return { kind: 'bug' };
@@ -182,26 +187,26 @@ export class Causes {
     }
     const local = write && this.localReads.causeOf(reader, write, this.world, this);
     if (local) return local;
-    // Raft promises that none of this happens, cut or no cut.
+    // Raft rules out violations even during a partition, so this must be a bug.
     if (!this.weak.has(reader.service)) return { kind: 'bug' };
     if (!write) return { kind: 'lag' };
-    return this.missing({ reader, write, history, carriage, orderOf, depth: 0 });
+    return this.missing({ reader, write, history, carriage: propagation, orderOf, depth: 0 });
   }
 
   private serviceOf({ service }: OperationRecord): World['services'][number] | undefined {
     return this.world.services.find(({ name }) => name === service);
   }
 
-  /** Why a reader missed a write, over all replicas that answered it. */
+  /** Finds why a reader missed a write, considering every replica that replied to it. */
   private missing(miss: Miss): ViolationCause {
     const { reader, write } = miss;
     const slots = this.serviceOf(reader)?.slots ?? [];
     const answering = reader.reply?.answeredBy.length ? reader.reply.answeredBy : [reader.replica];
-    let first: Judged | null = null;
+    let first: Candidate | null = null;
     for (const replica of new Set(answering)) {
       const slot = slots[replica];
       if (slot === undefined) continue;
-      const { cause, dueAt } = this.judge(miss, slot);
+      const { cause, dueAt } = this.causeAt(miss, slot);
       if (!first || dueAt < first.dueAt) {
         const at = this.answeredAt(reader);
         first = { cause: { missed: write.id, reader: reader.id, replica, at, ...cause }, dueAt };
@@ -214,11 +219,11 @@ export class Causes {
     return this.answers.get(reader.id) ?? reader.finishedAt;
   }
 
-  /** The first reason that holds of the messages that carried the write towards one replica. */
-  private judge(miss: Miss, slot: Slot): Judged {
-    const { reader, write, carriage } = miss;
+  /** Finds why the write had not reached one replica, from the messages sent towards it. */
+  private causeAt(miss: Miss, slot: Slot): Candidate {
+    const { reader, write, carriage: propagation } = miss;
     const answeredAt = this.answeredAt(reader);
-    const towards = carriage
+    const towards = propagation
       .of(write.id)
       .filter(({ to, sentAt }) => to === slot && sentAt <= answeredAt);
     const ended = (...fates: Carrier['fate'][]): Carrier | undefined =>
@@ -245,14 +250,14 @@ export class Causes {
       const lag = Math.max(0, answeredAt - waits.since);
       return { cause: { kind: 'lag', lag, waited: waits.why, ...sent }, dueAt };
     }
-    // What is due but not there yet waits in its host's queue: no sooner than the answer.
+    // An overdue message is in its host's queue, so it is processed no earlier than the reply.
     const arrival = earliest.fate === 'flying' ? Math.max(dueAt, answeredAt) : earliest.at;
     if (arrival < reader.invokedAt) {
       return { cause: this.beaten(miss, slot, reader.seen?.id ?? null, earliest), dueAt };
     }
-    // An answer is put together before it is sent: a copy may come in between, too late to count.
+    // A reply is computed before it is sent, so the write may arrive in between and still be missed.
     const lag = arrival - (arrival > answeredAt ? answeredAt : reader.invokedAt);
-    // Midway between the question and the arrival, where that was in time for the answer alone.
+    // If the write arrived between request and reply, report the midpoint of request and arrival.
     const asked = Math.max(reader.invokedAt, earliest.sentAt);
     const at = arrival > answeredAt ? answeredAt : Math.floor((asked + arrival) / 2);
     return { cause: { kind: 'lag', lag, ...sent, at, ...(waits && { waited: waits.why }) }, dueAt };
@@ -262,27 +267,27 @@ export class Causes {
     return { flight, sender: this.world.slots[from]!.replica };
   }
 
-  /** The fibre or the pair of hosts on which a message died. */
+  /** The link or blocked pair of hosts that dropped the message. */
   private whereDied({ fate, fibre, from, to }: Carrier): Pick<ViolationCause, 'fibre' | 'pair'> {
     if (fate === 'block') return { pair: [this.hostOf(from), this.hostOf(to)] };
     return fate === 'cut' && fibre >= 0 ? { fibre } : {};
   }
 
   /**
-   * The replica had the write and another took its place. An older one wins by its stamp alone; a
-   * concurrent or later one had missed the write itself, or the write it, and why that was is the
-   * cause of this.
+   * Finds the cause when the replica had the write but kept another version. If that version is older, the cause
+   * is clock skew. If it is concurrent or later, one of the two writes missed the other, and the cause of that
+   * miss is returned.
    */
   private beaten(miss: Miss, slot: Slot, by: VersionId | null, carrier?: Carrier): ViolationCause {
     const { reader, write, history, orderOf, depth } = miss;
     const winner = by === null ? undefined : history.operation(by);
     const flight = carrier ? this.sent(carrier) : {};
     if (winner?.id === reader.id) {
-      // Beaten by the reader's own write: it came after the reader had looked.
+      // The reader's own write won, so the missed write arrived after the read phase.
       const lag = Math.max(0, (carrier?.at ?? reader.invokedAt) - reader.invokedAt);
       return { kind: 'lag', lag, ...flight };
     }
-    // Nothing took its place: a stand-in had handed its hint over and answers with what it has left.
+    // No version replaced the write: a fallback replica handed off its hint and replied without it.
     if (!winner || winner.id === write.id) return this.outOfReach(miss, slot);
     const isOlder = (orderOf(winner.id, write.id) ?? 0) < 0;
     if (isOlder && carrier?.fate !== 'beaten') return this.outOfReach(miss, slot);
@@ -295,7 +300,7 @@ export class Causes {
     return this.missing({ ...miss, reader: late, write: early, depth: depth + 1 });
   }
 
-  /** Of what was written before a switch of mode no more is known than whom the client had asked. */
+  /** Returns a write's origin. After a mode switch, falls back to the replica that the client asked. */
   private originOf(write: OperationRecord): Origin | undefined {
     const service = this.serviceOf(write);
     const slot = service?.agreesBy === 'log' ? service.slots[write.replica] : undefined;
@@ -303,57 +308,57 @@ export class Causes {
     return this.origins.get(write.id) ?? presumed;
   }
 
-  /** No message carried the version to the replica. */
+  /** Finds the cause when no message carried the version to the replica. */
   private neverSent(miss: Miss, slot: Slot): ViolationCause {
     const { reader, write } = miss;
     const origin = this.originOf(write);
     if (origin?.slot !== slot || !origin.keeps) return this.outOfReach(miss, slot);
-    // The reader asked the very replica that took the write.
+    // The reader asked the same replica that coordinated the write.
     if (this.crashedSince(slot, origin.at, this.answeredAt(reader))) return { kind: 'crash' };
     const at = this.appearances.get(write.id) ?? 0;
-    // It had looked, or been looked at, before the write took place.
+    // The read began before the write was applied.
     if (at > reader.invokedAt) return { kind: 'lag', lag: at - reader.invokedAt };
     return this.beaten(miss, slot, reader.seen?.id ?? null);
   }
 
-  /** Who had the version, and why did they not send it, or were they not asked for it? */
-  private outOfReach({ reader, write, carriage }: Miss, slot: Slot): ViolationCause {
+  /** Finds why the replicas that had the version neither sent it to `slot` nor were asked for it. */
+  private outOfReach({ reader, write, carriage: propagation }: Miss, slot: Slot): ViolationCause {
     const origin = this.originOf(write);
     if (!origin) return { kind: 'lag' };
     const answeredAt = this.answeredAt(reader);
-    const carried = carriage.of(write.id);
+    const carried = propagation.of(write.id);
     const unseen = this.origins.get(write.id) ? Infinity : origin.at;
     const madeAt = this.appearances.get(write.id) ?? unseen;
     const leftAt = Math.min(madeAt, ...carried.map(({ sentAt }) => sentAt));
-    // Two raced: nothing had left yet that could have been there in time.
+    // A plain race: the write had not been sent anywhere before the reply.
     if (leftAt > answeredAt) return { kind: 'lag' };
     const carriers = carried.map(({ to }) => to);
     const holders = [...(origin.keeps ? [origin.slot] : []), ...carriers];
-    // When the write spread, and when the reader looked.
-    const looked = [reader.invokedAt - SUSPICION, answeredAt] as const;
-    const moments = [[origin.at - SUSPICION, origin.at + SUSPICION] as const, looked];
+    // Look for faults in two windows: around the write and during the read.
+    const readWindow = [reader.invokedAt - SUSPICION, answeredAt] as const;
+    const moments = [[origin.at - SUSPICION, origin.at + SUSPICION] as const, readWindow];
     const others = [...new Set([origin.slot, ...carriers])].filter((other) => other !== slot);
     const wasSent = carried.some(({ to, sentAt }) => to === slot && sentAt <= answeredAt);
     const isGone = (holder: Slot): boolean => this.crashedSince(holder, origin.at, answeredAt);
     if (holders.length > 0 && holders.every(isGone)) return { kind: 'crash' };
-    // Back by now, it would have been handed the hint.
-    const isBack = !others.some((other) => this.areApart(other, slot, ...looked));
+    // A replica that is reachable again would have received a hint, had one been stored.
+    const isBack = !others.some((other) => this.areApart(other, slot, ...readWindow));
     if (isBack && this.notHintedFor.get(write.id)?.includes(slot)) return { kind: 'lost-hint' };
     for (const [from, to] of moments) {
       if (this.wasDown(slot, from, to)) return { kind: 'crash' };
       for (const other of others) {
-        const era = this.eras.apart(other, slot, from, to);
-        // No message died, so none is named, nor a fibre: which were cut, and who was kept apart.
+        const interval = this.eras.apart(other, slot, from, to);
+        // No message was dropped, so report the cut links and the unreachable holder instead.
         const holder = wasSent ? {} : this.holder(other);
-        if (era) return { kind: 'cut', cut: era.cut, ...holder };
+        if (interval) return { kind: 'cut', cut: interval.cut, ...holder };
         const block = this.blockBetween(other, slot, from, to);
         if (block) return { kind: 'cut', pair: [block.from, block.to], ...holder };
       }
       if (others.some((other) => this.wasDown(other, from, to))) return { kind: 'crash' };
-      if (others.some((other) => carriage.lostBetween(other, slot, from, to))) {
+      if (others.some((other) => propagation.lostBetween(other, slot, from, to))) {
         return { kind: 'loss' };
       }
-      const waited = this.hindered(slot, others, from, to);
+      const waited = this.holdOrPause(slot, others, from, to);
       if (waited) {
         const lag = Math.max(0, answeredAt - Math.max(waited.since, origin.at));
         return { kind: 'lag', lag, waited: waited.what === 'hold' ? 'held' : 'paused' };
@@ -367,26 +372,26 @@ export class Causes {
     return isCut !== undefined || this.wasDown(b, from, to);
   }
 
-  blockBetween(a: Slot, b: Slot, from: Micros, to: Micros): Hindrance | undefined {
-    return this.hindrances.between('block', this.hostOf(a), this.hostOf(b), from, to);
+  blockBetween(a: Slot, b: Slot, from: Micros, to: Micros): FaultInterval | undefined {
+    return this.faultIntervals.between('block', this.hostOf(a), this.hostOf(b), from, to);
   }
 
-  /** A hold between a replica and one of the others, or a pause of one of them. */
-  private hindered(
+  /** Finds a hold between `slot` and one of `others`, or a pause of any of them, in [`from`, `to`]. */
+  private holdOrPause(
     slot: Slot,
     others: readonly Slot[],
     from: Micros,
     to: Micros,
-  ): Hindrance | undefined {
-    const { hindrances } = this;
+  ): FaultInterval | undefined {
+    const { faultIntervals } = this;
     const here = this.hostOf(slot);
     for (const there of others.map((other) => this.hostOf(other))) {
       const found =
-        hindrances.between('hold', there, here, from, to) ??
-        hindrances.between('pause', there, -1, from, to);
+        faultIntervals.between('hold', there, here, from, to) ??
+        faultIntervals.between('pause', there, -1, from, to);
       if (found) return found;
     }
-    return hindrances.between('pause', here, -1, from, to);
+    return faultIntervals.between('pause', here, -1, from, to);
   }
 
   wasDown(slot: Slot, from: Micros, to: Micros): boolean {

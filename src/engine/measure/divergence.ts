@@ -1,26 +1,25 @@
 /**
- * Divergence now, and hints that wait: read from the replicas when somebody asks, in O(replicas x keys).
- * Newest = greatest by the conflict rule among what the live responsible replicas hold (Raft: the highest
- * applied index). After a switch of mode what the protocol in force has made goes before all that is yet to
- * be handed over to it.
+ * Computes current divergence and pending hints on demand, in O(replicas x keys). The newest version is the
+ * conflict winner among the live responsible replicas (for Raft, the highest applied index). After a mode switch,
+ * the current protocol's versions outrank those not yet handed over.
  */
-import { NO_HISTORY, dominates, join } from '../causality/version-vector.ts';
+import { NO_HISTORY, dominates, joinVectors } from '../causality/version-vector.ts';
 import type { ReplicaView, Slot } from '../kernel/ports.ts';
 import type { HeldVersion, Key, Value } from '../model.ts';
-import type { Divergence, HintsWaiting } from './measures.ts';
+import type { ReplicaDivergence, HintsWaiting } from './measures.ts';
 import { versionsOn } from './world.ts';
-import type { Watched, World } from './world.ts';
+import type { LiveRunState, World } from './world.ts';
 
-/** Keys that are listed one by one. */
+/** Maximum number of divergent keys listed individually. */
 const LISTED = 16;
 
 const newer = (a: HeldVersion, b: HeldVersion): boolean =>
   a.stamp[0] > b.stamp[0] || (a.stamp[0] === b.stamp[0] && a.stamp[1] > b.stamp[1]);
 
-/** Which live responsible replicas hold another version than the newest, by key. */
-export function divergence(world: World, { replicas }: Watched): Divergence {
+/** Finds, per key, the live responsible replicas that do not hold the newest version. */
+export function divergence(world: World, { replicas }: LiveRunState): ReplicaDivergence {
   const behind = new Set<Slot>();
-  const differing: Divergence['differing'][number][] = [];
+  const differing: ReplicaDivergence['differing'][number][] = [];
   let count = 0;
   for (const { name, slots, keys } of world.services) {
     const live = slots.map((slot) => replicas[slot]!).filter(({ state }) => state !== undefined);
@@ -39,10 +38,10 @@ export function divergence(world: World, { replicas }: Watched): Divergence {
   return { replicas: behind.size, keys: count, differing };
 }
 
-/** What tells a content from another: of one that was merged the id is only its latest change. */
+/** Identifies a value. A CRDT uses its `mark`, because its id names only the latest change. */
 const nameOf = ({ id, mark }: Value): number => mark ?? id;
 
-/** Nearly always, and told without all that they hold. */
+/** Fast path for the usual case: checks agreement without listing each replica's versions. */
 function agreeOn(live: readonly ReplicaView[], key: Key): boolean {
   let first: number | null = null;
   for (const { state, protocol } of live) {
@@ -54,12 +53,12 @@ function agreeOn(live: readonly ReplicaView[], key: Key): boolean {
   return true;
 }
 
-/** A replica that is up, looked at once for however many keys it differs on. */
+/** A running replica's versions, read once and reused for all divergent keys. */
 interface Holder {
   readonly slot: Slot;
   readonly view: ReplicaView;
   readonly versionOf: ReturnType<typeof versionsOn>;
-  /** Whether its stamps are of the protocol in force: those of two protocols cannot be compared. */
+  /** True if the replica's stamps come from the current protocol. Two protocols' stamps are not comparable. */
   readonly inForce: boolean;
 }
 
@@ -83,20 +82,20 @@ function behindOn(holders: readonly Holder[], key: Key): readonly Slot[] {
   return holders.filter((_, at) => held[at]?.value.id !== newest?.value.id).map(({ slot }) => slot);
 }
 
-/** Of copies that merge: whose lack a change that another has taken in. */
+/** For a CRDT: the replicas that lack a change which another replica has merged. */
 function lacking(
   holders: readonly Holder[],
   held: readonly (HeldVersion | undefined)[],
 ): readonly Slot[] {
   const merged = held.map((version) => version?.merged ?? NO_HISTORY);
-  const all = merged.reduce(join);
+  const all = merged.reduce(joinVectors);
   return holders.flatMap(({ slot }, at) => (dominates(merged[at]!, all) ? [] : [slot]));
 }
 
-/** Who keeps how many hints for whom, of the keys that count. */
+/** Counts pending hints by holder and owner, for the keys that `isCounted` accepts. */
 export function hintsWaiting(
   world: World,
-  { replicas }: Watched,
+  { replicas }: LiveRunState,
   isCounted?: (service: string, key: Key) => boolean,
 ): readonly HintsWaiting[] {
   return replicas.flatMap(({ slot, service, state, protocol }) => {

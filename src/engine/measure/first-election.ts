@@ -1,9 +1,9 @@
-/** How the first leader was found, from what Raft's replicas note. */
+/** Extracts the result of the first Raft election from the replicas' notes. */
 import type { Micros } from '../model.ts';
 
 export interface FirstElection {
   readonly at: Micros;
-  /** The votes of the first term that anybody stood for were split: it had no leader. */
+  /** True if the first term with a candidate elected no leader. */
   readonly split: boolean;
 }
 
@@ -12,7 +12,7 @@ interface Noted {
   readonly note: { readonly kind: string; readonly [parameter: string]: unknown };
 }
 
-/** null = there is no leader yet. */
+/** Returns null if there is no leader yet. */
 export function firstElection(notes: readonly Noted[]): FirstElection | null {
   const won = notes.find(({ note }) => note.kind === 'became-leader');
   if (won === undefined) return null;

@@ -1,17 +1,17 @@
-/** How many of the latest ok reads were not stale. */
+/** Counts how many recent successful reads were not stale. */
 import type { Micros } from '../model.ts';
 import type { Measures } from './measures.ts';
 
-/** So long a read counts for freshness. */
+/** Length of the sliding window for read freshness. */
 export const FRESHNESS_WINDOW: Micros = 10_000_000;
 
-export class Freshness {
-  /** The reads of the last window, and some before it. */
+export class FreshnessMeter {
+  /** The reads in the current window, plus older ones not yet pruned. */
   private reads: { readonly at: Micros; readonly fresh: boolean }[] = [];
 
   read(at: Micros, fresh: boolean): void {
     this.reads.push({ at, fresh });
-    // Rarely, so that most reads move nothing: once half of them are out of date.
+    // Prune only once half the reads have expired, so that most calls copy nothing.
     const since = at - FRESHNESS_WINDOW;
     if (this.reads[this.reads.length >> 1]!.at <= since) this.reads = this.after(since);
   }
@@ -21,13 +21,13 @@ export class Freshness {
     return { fresh: reads.filter(({ fresh }) => fresh).length, reads: reads.length };
   }
 
-  clone(): Freshness {
-    const copy = new Freshness();
+  clone(): FreshnessMeter {
+    const copy = new FreshnessMeter();
     copy.reads = this.reads.slice();
     return copy;
   }
 
-  private after(since: Micros): Freshness['reads'] {
+  private after(since: Micros): FreshnessMeter['reads'] {
     return this.reads.filter(({ at }) => at > since);
   }
 }

@@ -1,10 +1,7 @@
-/**
- * What a scenario promises, in which modes, and how often a run broke it. Every count is one of the measures;
- * nothing here looks at anything else.
- */
+/** The invariants that a scenario can list, and their breach counts, derived only from the measures. */
 import type { Measures } from './measures.ts';
 
-/** Closed list: words/ has a sentence for each. */
+/** Each invariant needs a sentence in i18n/. */
 export const INVARIANTS = [
   'linearizable',
   'no-double-spend',
@@ -20,10 +17,11 @@ export type InvariantName = (typeof INVARIANTS)[number];
 type Counted = Pick<Measures, 'violations' | 'convergedAt' | 'lostWrites' | 'unlike' | 'belowZero'>;
 
 /**
- * Breaches of an invariant. `due`: replicas owe each other agreement; a run that ends cut, or before they
- * could tell each other what they missed, has not broken that promise. `missing`: confirmed changes of data
- * that merges which some copy lacks. `older`: answers that are older than they say. `made`: rupees
- * that banks have made or lost.
+ * Counts the breaches of an invariant.
+ * `due`: replicas should agree by now (false if the run ends partitioned or before they could sync).
+ * `missing`: acknowledged CRDT updates that some replica lacks.
+ * `older`: replies older than the age they state.
+ * `made`: rupees that banks have created or lost.
  */
 export function breaches(
   name: InvariantName,
@@ -37,7 +35,7 @@ export function breaches(
     case 'linearizable':
       return violations.length;
     case 'no-double-spend':
-      // Two payments that both succeeded from one balance.
+      // A fork is two successful payments from the same version of a balance.
       return violations.filter(({ kind }) => kind === 'fork').length;
     case 'converged':
       return due && convergedAt === null ? 1 : 0;

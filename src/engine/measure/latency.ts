@@ -1,16 +1,15 @@
-/** How long ok operations took, as a recount of the history. */
 import type { OperationRecord } from '../history/history.ts';
 import type { Micros } from '../model.ts';
 
-export interface Latencies {
-  /** Ascending, in micros. */
+export interface OperationLatencies {
+  /** Read latencies in microseconds, ascending. */
   readonly read: readonly Micros[];
-  /** Writes, updates and cas. */
+  /** Latencies of writes, updates and compare-and-sets. */
   readonly write: readonly Micros[];
 }
 
-/** Latencies of the ok operations, from invocation to reply, retries included. */
-export function latencies(records: readonly OperationRecord[]): Latencies {
+/** Latencies of successful operations from invocation to reply, including retries. */
+export function latencies(records: readonly OperationRecord[]): OperationLatencies {
   const of = (read: boolean): Micros[] =>
     records
       .filter((record) => record.outcome === 'ok' && (record.op.f === 'read') === read)
@@ -19,8 +18,8 @@ export function latencies(records: readonly OperationRecord[]): Latencies {
   return { read: of(true), write: of(false) };
 }
 
-/** The smallest value that at least `share` of the values do not exceed (nearest rank); null of none. */
-export function quantile(ascending: ArrayLike<number>, share: number): number | null {
+/** Returns the smallest value that at least `share` of the values do not exceed; null if empty. */
+export function nearestRankQuantile(ascending: ArrayLike<number>, share: number): number | null {
   const rank = Math.max(1, Math.ceil(share * ascending.length));
   return ascending[rank - 1] ?? null;
 }

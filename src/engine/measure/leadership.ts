@@ -1,19 +1,22 @@
 /**
- * How often a service with a log changed its leader, and how long it had none. A leader counts while it runs
- * and can reach a majority that is in no later term.
+ * Measures a Raft service's leader changes and leaderless time. A leader counts while it is running and can reach
+ * a majority that is not in a later term.
  */
 import type { HostPair, PairFault } from '../kernel/pairs.ts';
 import type { Flight, Observer, ReplicaView, Slot } from '../kernel/ports.ts';
-import type { Answering, Micros } from '../model.ts';
-import { canDecide } from './deciders.ts';
-import { Reach } from './reach.ts';
+import type { ProtocolInfo, Micros } from '../model.ts';
+import { formsMajority } from './voters.ts';
+import { ReplicaReachability } from './reachability.ts';
 import type { World } from './world.ts';
 
 export interface Leaders {
   readonly service: string;
-  /** Elections that were won, after the first. */
+  /** Number of elections won after the first. */
   readonly changes: number;
-  /** Time without a leader, in all and at most in one stretch. The wait for the first counts only if none came. */
+  /**
+   * Total time without a leader; `longest` is the longest gap. The wait for the first leader counts only if none
+   * was ever elected.
+   */
   readonly leaderless: Micros;
   readonly longest: Micros;
 }
@@ -22,28 +25,33 @@ interface Tally {
   hasLog: boolean;
   hadLog: boolean;
   elections: number;
-  /** The winner of the latest election, and when it was last heard, or at least began to count. */
+  /** The latest election's winner. `heardAt` is when it was last heard from, or became a valid leader. */
   leader: Slot | null;
   heardAt: Micros;
-  /** Since when there is no leader; null: there is one, or none is needed. */
+  /** Start of the current leaderless gap; null if there is a leader or none is needed. */
   since: Micros | null;
   readonly gaps: Micros[];
 }
 
-/** Notes after which another replica may lead than before. */
-const TURNS = new Set(['became-leader', 'stepped-down', 'became-candidate', 'changed-members']);
+/** Note kinds after which the leader may have changed. */
+const LEADERSHIP_NOTES = new Set([
+  'became-leader',
+  'stepped-down',
+  'became-candidate',
+  'changed-members',
+]);
 
-export class Leadership implements Observer {
+export class LeadershipMeter implements Observer {
   private readonly world: World;
   private readonly replicas: () => readonly ReplicaView[];
-  private readonly reach: Reach;
-  /** By service. */
+  private readonly reach: ReplicaReachability;
+  /** Indexed by service. */
   private readonly tallies: readonly Tally[];
 
   constructor(world: World, replicas: () => readonly ReplicaView[]) {
     this.world = world;
     this.replicas = replicas;
-    this.reach = new Reach(world);
+    this.reach = new ReplicaReachability(world);
     this.tallies = world.services.map(({ agreesBy }) => {
       const hasLog = agreesBy === 'log';
       return {
@@ -62,7 +70,7 @@ export class Leadership implements Observer {
     throw new Error('leadership is counted for one run, and for no branch of it');
   }
 
-  /** Of the services that have had a log. */
+  /** Returns the totals up to `now` for each service that has run Raft. */
   until(now: Micros): readonly Leaders[] {
     return this.tallies.flatMap(({ hadLog, elections, since, gaps }, service) => {
       if (!hadLog) return [];
@@ -77,10 +85,10 @@ export class Leadership implements Observer {
   }
 
   noted(now: Micros, slot: Slot, { kind }: { readonly kind: string }): void {
-    if (!TURNS.has(kind)) return;
+    if (!LEADERSHIP_NOTES.has(kind)) return;
     const tally = this.tallies[this.world.slots[slot]!.service]!;
     const isElected = kind === 'became-leader';
-    // A leader that loses its office though nothing stood in its way has not led since it was last heard.
+    // If a leader is deposed without a visible fault, the gap starts when it was last heard from.
     if (isElected || (kind === 'stepped-down' && slot === tally.leader))
       tally.since ??= tally.heardAt;
     if (isElected) tally.leader = slot;
@@ -105,7 +113,7 @@ export class Leadership implements Observer {
     this.review(now);
   }
 
-  switched(now: Micros, service: number, protocol: Answering | null): void {
+  switched(now: Micros, service: number, protocol: ProtocolInfo | null): void {
     const tally = this.tallies[service]!;
     if (protocol) tally.hasLog = protocol.agreesBy === 'log';
     tally.hadLog ||= tally.hasLog;
@@ -139,6 +147,6 @@ export class Leadership implements Observer {
     const following = this.reach
       .from(slot, replicas)
       .filter((other) => other.state && other.protocol.facts(other.state).term <= term);
-    return canDecide(following, '');
+    return formsMajority(following, '');
   }
 }

@@ -1,19 +1,18 @@
 /**
- * Reads that were answered under a lease when somebody else might lead already, because clocks differ by more
- * than the service allows for (dissertation 6.4.1). They may be old, and no protocol can help it: whatever
- * else Raft tells that is old, is a bug.
+ * Tracks lease reads served while another leader may exist, because clock drift exceeds the configured bound (Raft
+ * dissertation 6.4.1). Staleness of these reads is not a bug in Raft.
  */
 import { ByOperation } from '../history/by-operation.ts';
 import type { Slot } from '../kernel/ports.ts';
 import type { OperationId, ReplicaId } from '../model.ts';
-import type { Watched, World } from './world.ts';
+import type { LiveRunState, World } from './world.ts';
 
 const SECOND = 1_000_000;
 
 export class Leases {
   private readonly world: World;
-  /** The leader that answered. */
-  private outlived = new ByOperation<ReplicaId>();
+  /** For each read served under an expired lease, the leader that served it. */
+  private expiredReads = new ByOperation<ReplicaId>();
 
   constructor(world: World) {
     this.world = world;
@@ -21,12 +20,12 @@ export class Leases {
 
   clone(): Leases {
     const copy = new Leases(this.world);
-    copy.outlived = this.outlived.clone();
+    copy.expiredReads = this.expiredReads.clone();
     return copy;
   }
 
-  /** A leader trusts its lease for this read. */
-  trusted(slot: Slot, read: OperationId, { replicas }: Watched): void {
+  /** Called when a leader serves a read under its lease. */
+  trusted(slot: Slot, read: OperationId, { replicas }: LiveRunState): void {
     const { service, replica } = this.world.slots[slot]!;
     const others = this.world.services[service]!.slots.filter((other) => other !== slot);
     if (!others.some((other) => this.outruns(other, slot))) return;
@@ -34,15 +33,15 @@ export class Leases {
       const { state, protocol } = replicas[at]!;
       return state ? protocol.facts(state).term : 0;
     };
-    if (others.some((other) => termOf(other) > termOf(slot))) this.outlived.set(read, replica);
+    if (others.some((other) => termOf(other) > termOf(slot))) this.expiredReads.set(read, replica);
   }
 
-  /** Who answered a read when its lease had ended by the others' clocks. */
+  /** Returns the replica that served this read after its lease had expired by other clocks, if any. */
   answeredBy(read: OperationId): ReplicaId | undefined {
-    return this.outlived.get(read);
+    return this.expiredReads.get(read);
   }
 
-  /** Whether a follower's clock is so much faster than a leader's that it may end a lease early. */
+  /** True if the follower's clock outpaces the leader's by more than the drift bound allows. */
   private outruns(follower: Slot, leader: Slot): boolean {
     const { slots, services } = this.world;
     const { service, drift } = slots[leader]!;

@@ -1,21 +1,21 @@
-/** Reads that a replica of a log answered without asking anybody. They may be stale, and that is no bug. */
+/** Tracks reads that a Raft replica served from local state. They may be stale by design. */
 import { ByOperation } from '../history/by-operation.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { Slot } from '../kernel/ports.ts';
 import type { Micros, OperationId } from '../model.ts';
-import type { Eras } from './eras.ts';
-import type { Hindrance } from './hindrances.ts';
+import type { CutIntervals } from './cut-intervals.ts';
+import type { FaultInterval } from './fault-intervals.ts';
 import type { ViolationCause } from './measures.ts';
 import type { World } from './world.ts';
 
 /** The faults of the run so far. */
 interface Faults {
-  readonly eras: Eras;
-  blockBetween(a: Slot, b: Slot, from: Micros, to: Micros): Hindrance | undefined;
+  readonly eras: CutIntervals;
+  blockBetween(a: Slot, b: Slot, from: Micros, to: Micros): FaultInterval | undefined;
   wasDown(slot: Slot, from: Micros, to: Micros): boolean;
 }
 
-/** For so long after a fault a replica may still be catching up. */
+/** How long after a fault a replica may still be catching up. */
 const CATCHING_UP: Micros = 1_000_000;
 
 export class LocalReads {
@@ -31,7 +31,7 @@ export class LocalReads {
     this.reads.set(id, { slot, at });
   }
 
-  /** What kept the reader's replica from the one that had applied the write; null: it was no local read. */
+  /** Finds why the reader's replica had not applied the write. Null if the read was not local. */
   causeOf(
     reader: OperationRecord,
     write: OperationRecord,
@@ -45,11 +45,11 @@ export class LocalReads {
     const holder = write.reply?.answeredBy[0] ?? write.replica;
     const source = services.find(({ name }) => name === write.service)!.slots[holder]!;
     const since = Math.max(write.invokedAt, at - CATCHING_UP);
-    const era = faults.eras.apart(source, slot, since, at);
-    if (era) return { kind: 'cut', cut: era.cut, holder, ...about };
+    const interval = faults.eras.apart(source, slot, since, at);
+    if (interval) return { kind: 'cut', cut: interval.cut, holder, ...about };
     const block = faults.blockBetween(source, slot, since, at);
     if (block) return { kind: 'cut', pair: [block.from, block.to], holder, ...about };
-    // A replica that restarts has to apply its log again.
+    // A crash of the reader's replica counts too, because it must replay its log on restart.
     const wasDown = faults.wasDown(slot, since, at) || faults.wasDown(source, write.invokedAt, at);
     return { kind: wasDown ? 'crash' : 'lag', ...about };
   }

@@ -1,7 +1,6 @@
 /**
- * Which version descends from which where one log has decided so far: told from the history, once the
- * service is given another mode. A write comes after what it saw, and after what was confirmed before it
- * began.
+ * Rebuilds the ancestry of a Raft service's versions from the history, at a mode switch. A write descends from the
+ * version it read and from writes acknowledged before it began.
  */
 import type { OperationRecord } from '../history/history.ts';
 import type { History } from '../history/recorder.ts';
@@ -22,7 +21,7 @@ export function learnLog(
     if (ancestry.isBorn(id)) return;
     const seen = write.seen && history.operation(write.seen.id);
     if (seen) {
-      // Two that overlapped may stand in the log the other way round: ancestors are born first.
+      // Overlapping writes may be logged in either order, so record the ancestor first.
       learn(seen);
       ancestry.descends(id, seen.id);
     }
@@ -40,7 +39,7 @@ export function learnLog(
   }
 }
 
-/** Replicas of one log are more or less behind, so each version they hold descends from the one before. */
+/** Adds the versions held by Raft replicas. They share one log, so each descends from the previous. */
 export function learnHeld(ancestry: Ancestry, stamps: Stamps, held: readonly HeldVersion[]): void {
   const latest = new Map<Key, VersionId>();
   for (const { key, value, stamp } of held.toSorted((a, b) => byStamp(a.stamp, b.stamp))) {

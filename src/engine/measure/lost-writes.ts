@@ -1,8 +1,7 @@
 /**
- * Lost writes: acknowledged, and every live responsible replica has replaced the write by a version that does
- * not descend from it, or nothing that still holds it is left. Found the moment it happens, and listed for
- * good. Raft keeps what it acknowledged, and the invariants that guard its log say so when it does not: a
- * service that runs it is looked at only once its mode has been switched.
+ * Detects lost writes: acknowledged writes that every live responsible replica has replaced with a non-descendant,
+ * or that nothing holds any more. A loss is reported as it happens and never withdrawn. Raft services are tracked
+ * only after a mode switch, since Raft's own invariants cover its log.
  */
 import { ByOperation } from '../history/by-operation.ts';
 import { ChunkedList } from '../history/chunked-list.ts';
@@ -13,19 +12,19 @@ import type { ReplicaView, Slot } from '../kernel/ports.ts';
 import { CALLERS, appended, clientOf } from '../model.ts';
 import type { AgreesBy, HeldVersion, Key, Micros, Request, VersionId } from '../model.ts';
 import { Ancestry } from './ancestry.ts';
-import type { Carriage } from './carriage.ts';
+import type { Propagation } from './propagation.ts';
 import type { Causes } from './causes.ts';
 import { learnHeld, learnLog } from './log-ancestry.ts';
 import type { LostWrite } from './measures.ts';
-import { Memories } from './memories.ts';
+import { CrashedState } from './crashed-state.ts';
 import { Stamps } from './stamps.ts';
 import { versionsOn } from './world.ts';
-import type { Watched, World } from './world.ts';
+import type { LiveRunState, World } from './world.ts';
 
 const NONE: readonly VersionId[] = [];
 const NO_SLOTS: readonly Slot[] = [];
 
-/** The last switch of a service. */
+/** A service's latest mode switch. */
 interface Switched {
   readonly at: Micros;
   readonly agreesBy: AgreesBy;
@@ -33,24 +32,24 @@ interface Switched {
 
 export class LostWrites {
   private readonly world: World;
-  /** By name of a service that is looked at, its replicas. */
+  /** The replicas of each tracked service, by service name. */
   private slots: ReadonlyMap<string, readonly Slot[]>;
   private switches: ReadonlyMap<string, Switched> = new Map();
   private ancestry = new Ancestry();
-  /** By slot: the version each key of its service had after the replica's last step. */
+  /** By slot: the version of each key after the replica's last step. */
   private held: Map<Key, VersionId>[];
-  /** By slot: whether the replica's last step was under a log. */
+  /** By slot: true if the replica's last step ran under Raft. */
   private wasLogged: boolean[] = [];
-  private memories = new Memories();
-  /** The stamp a version had when it first was on a replica of a Dynamo service. */
+  private crashedState = new CrashedState();
+  /** Each version's timestamp when it first appeared on a Dynamo replica. */
   stamps = new Stamps();
-  /** Acknowledged writes that no live replica holds, nor a descendant: lost, or about to come back. */
+  /** Acknowledged writes with no copy or descendant on a live replica. They may still reappear. */
   private suspects = new Map<Key, Set<VersionId>>();
   /**
-   * Those of them to decide about. One that may come back rests until something that bears on it has
-   * changed: while the network is cut, hundreds wait for a hint.
+   * The suspects to re-evaluate. The others are skipped until something relevant changes, because hundreds may be
+   * waiting for hints during a partition.
    */
-  private restless = new Set<VersionId>();
+  private toRecheck = new Set<VersionId>();
   private found = new ChunkedList<LostWrite>();
   private lost = new ByOperation<true>();
 
@@ -75,55 +74,55 @@ export class LostWrites {
     copy.ancestry = this.ancestry.clone();
     copy.held = this.held.map((held) => new Map(held));
     copy.wasLogged = this.wasLogged.slice();
-    copy.memories = this.memories.clone();
+    copy.crashedState = this.crashedState.clone();
     copy.stamps = this.stamps.clone();
     for (const [key, versions] of this.suspects) copy.suspects.set(key, new Set(versions));
-    copy.restless = new Set(this.restless);
+    copy.toRecheck = new Set(this.toRecheck);
     copy.found = this.found.clone();
     copy.lost = this.lost.clone();
     return copy;
   }
 
-  /** A client invoked an operation. What it makes of a version that it sees holds what that one held. */
+  /** Called when a client invokes an operation. Only blind writes descend from the whole session. */
   began(record: OperationRecord): void {
     if (record.op.f !== 'write' || this.slotsOf(record).length === 0) return;
     this.ancestry.begin(record.id, record.client, record.op.key);
   }
 
-  /** A coordinator is about to step a request; `there`: itself, or who keeps the key for it. */
+  /** Called before a coordinator processes a request. `there`: the coordinator, or else the key's owners. */
   invoked({ id, op }: Request, there: readonly ReplicaView[]): void {
-    // Through a second coordinator a version that is held already descends from more.
+    // A retry through a second coordinator adds parents to a version that already exists.
     const isAgain = this.ancestry.isBorn(id);
     if (op.f === 'write' || isAgain) {
       for (const view of there)
         this.ancestry.descends(id, view.protocol.held(view.state!, op.key).id);
     }
-    if (isAgain) this.wake(op.key);
+    if (isAgain) this.recheckKey(op.key);
   }
 
-  /** An operation closed: its session knows more, and an acknowledged write may be lost already. */
+  /** Called when an operation ends. Updates its session and checks whether the write is already lost. */
   finished(record: OperationRecord): void {
     const { op, outcome, client } = record;
     if (this.slotsOf(record).length === 0) return;
-    // Only what overwrites descends from all that its session knows.
+    // Session context is needed only if the scenario has blind writes.
     const { overwrites } = this.world;
     if (overwrites && record.seen) this.ancestry.learn(record.seen.id, client, op.key);
     if (op.f === 'read' || (outcome !== 'ok' && outcome !== 'unknown')) return;
     if (overwrites) this.ancestry.learn(record.id, client, op.key);
-    if (outcome === 'ok' && !this.isKept(record) && !this.survives(record)) {
+    if (outcome === 'ok' && !this.cannotBeLost(record) && !this.survives(record)) {
       this.suspect(record.id, op.key);
     }
   }
 
-  /** A majority has it since the last switch, or it merges with whatever takes its place. */
-  private isKept({ service, invokedAt, op }: OperationRecord): boolean {
+  /** True if the key is a CRDT, or the write went through Raft after the last mode switch. */
+  private cannotBeLost({ service, invokedAt, op }: OperationRecord): boolean {
     if (this.world.merges?.(service, op.key)) return true;
     const last = this.switches.get(service);
     return last?.agreesBy === 'log' && invokedAt >= last.at;
   }
 
-  /** Another protocol answers for a service; its replicas have what they made of their states. */
-  switched(now: Micros, service: number, agreesBy: AgreesBy, watched: Watched): void {
+  /** Called on a mode switch, after the replicas have converted their state. */
+  switched(now: Micros, service: number, agreesBy: AgreesBy, watched: LiveRunState): void {
     const { name, slots } = this.world.services[service]!;
     this.switches = new Map([...this.switches, [name, { at: now, agreesBy }]]);
     this.stamps.beginAnew();
@@ -133,8 +132,8 @@ export class LostWrites {
     for (const slot of slots) this.stepped(slot, watched, null);
   }
 
-  /** Starts to watch a service that has run a log so far. */
-  private adopt(slots: readonly Slot[], { replicas, history }: Watched): void {
+  /** Starts tracking a service that has run Raft until now. */
+  private adopt(slots: readonly Slot[], { replicas, history }: LiveRunState): void {
     learnLog(this.ancestry, history, (write) => this.slotsOf(write) === slots);
     const held = slots.flatMap((slot) => {
       const { state, protocol } = replicas[slot]!;
@@ -143,54 +142,54 @@ export class LostWrites {
     learnHeld(this.ancestry, this.stamps, held);
   }
 
-  /** A replica holds nothing while it is down. */
+  /** Called on a crash. A replica that is down counts as holding nothing. */
   crashed(slot: Slot, history: History): void {
     const before = this.held[slot]!;
     this.held[slot] = new Map();
-    this.memories.crashed(slot, before);
+    this.crashedState.crashed(slot, before);
     for (const [key, version] of before) {
       this.suspectFrom(version, history);
-      this.wake(key);
+      this.recheckKey(key);
     }
   }
 
-  /** A replica is back with what its disk kept: what waited for it may have waited in vain. */
-  restarted(slot: Slot, watched: Watched): void {
+  /** Called on a restart. Rechecks all suspects, since the disk may not have kept them. */
+  restarted(slot: Slot, watched: LiveRunState): void {
     this.stepped(slot, watched, null);
-    this.memories.restarted(slot, this.held[slot]!, this.ancestry);
-    for (const key of this.suspects.keys()) this.wake(key);
+    this.crashedState.restarted(slot, this.held[slot]!, this.ancestry);
+    for (const key of this.suspects.keys()) this.recheckKey(key);
   }
 
-  /** Messages that carried these versions have arrived or died, or hints of them are gone. */
+  /** Called when messages carrying these versions arrive or are dropped, or their hints are deleted. */
   ended(versions: readonly VersionId[], history: History): void {
     if (this.suspects.size === 0) return;
     for (let i = 0; i < versions.length; i++) {
       const version = versions[i]!;
       const key = history.operation(version)?.op.key;
-      if (key !== undefined && this.suspects.get(key)?.has(version)) this.restless.add(version);
+      if (key !== undefined && this.suspects.get(key)?.has(version)) this.toRecheck.add(version);
     }
   }
 
   /**
-   * After a replica's step: notices every key whose version changed; returns the newborn versions.
-   * `changed`: no other key's has; null = any may have.
+   * Called after a replica's step. Returns the versions that appeared for the first time. `changed` lists the keys
+   * that may have changed; null means all.
    */
-  stepped(slot: Slot, watched: Watched, changed: readonly Key[] | null): readonly VersionId[] {
+  stepped(slot: Slot, watched: LiveRunState, changed: readonly Key[] | null): readonly VersionId[] {
     const view = watched.replicas[slot];
     if (!view?.state) return NONE;
     const { keys, slots } = this.world.services[view.service]!;
     let newborn = NONE;
     const known = this.held[slot]!;
-    const looked = changed ?? keys;
+    const keysToCheck = changed ?? keys;
     const logged = view.protocol.agreesBy === 'log';
     const leftLog = !logged && this.wasLogged[slot];
     this.wasLogged[slot] = logged;
-    for (let i = 0; i < looked.length; i++) {
-      const key = looked[i]!;
+    for (let i = 0; i < keysToCheck.length; i++) {
+      const key = keysToCheck[i]!;
       const version = view.protocol.held(view.state, key).id;
       const before = known.get(key);
-      // What a service wrote for somebody's wish is kept by its log. A replica that is not responsible for a
-      // key neither keeps its writes nor loses them.
+      // Skip versions written by service-to-service calls, which a log protects, and keys for which this replica
+      // is not responsible.
       if (
         version === before ||
         clientOf(version) >= CALLERS ||
@@ -201,13 +200,13 @@ export class LostWrites {
       if (this.ancestry.born(version)) {
         newborn = appended(newborn, version);
         this.describeBirth(versionsOn(view)(key), version);
-        // In a log each comes after the one before, whoever has seen that.
+        // In a log, each version descends from the previous one, whether or not it read it.
         if (logged && before !== undefined) this.ancestry.descends(version, before);
       }
       const seen = this.switches.size > 0 ? versionsOn(view)(key)?.seen?.id : undefined;
-      // The history does not say what an unanswered write in a log was made from; the replica does.
+      // The history lacks the parent of an unacknowledged logged write, so take it from the replica.
       if (seen !== undefined) this.ancestry.descends(version, seen);
-      // Leaving a log applies its tail in one step, so no replica ever holds the versions in between.
+      // Switching away from Raft applies the log's tail in one step, skipping intermediate versions.
       if (leftLog && seen !== undefined && before !== undefined && !this.ancestry.isBorn(seen))
         this.ancestry.descends(seen, before);
       if (before !== undefined && !this.ancestry.isAncestor(before, version)) {
@@ -218,8 +217,8 @@ export class LostWrites {
     return newborn;
   }
 
-  /** A stand-in has stored a hint. True when that is the first anybody holds of the version. */
-  hinted(slot: Slot, version: VersionId, { replicas }: Watched): boolean {
+  /** Called when a fallback replica stores a hint. Returns true if this is the version's first appearance. */
+  hinted(slot: Slot, version: VersionId, { replicas }: LiveRunState): boolean {
     const { state, protocol } = replicas[slot]!;
     if (!state || !this.ancestry.born(version)) return false;
     const hint = protocol.hintsFor(state).findLast((each) => each.version.value.id === version);
@@ -227,22 +226,27 @@ export class LostWrites {
     return true;
   }
 
-  /** What the conflict rule and the ancestry know of a version, from a holder of it. */
+  /** Records a new version's timestamp and parent, taken from a replica that holds it. */
   private describeBirth(born: HeldVersion | undefined, version: VersionId): void {
     if (born?.value.id !== version) return;
     this.stamps.set(version, born.stamp);
     if (born.seen) this.ancestry.descends(version, born.seen.id);
   }
 
-  /** Decides about the restless suspects. Call after everything that may change a fate. */
-  settle(now: Micros, watched: Watched, carriage: Carriage, causes: Causes): void {
-    if (this.restless.size > 0) this.decide(now, watched, carriage, causes);
+  /** Re-evaluates the suspects marked for a recheck. Call after any event that may affect one. */
+  settle(now: Micros, watched: LiveRunState, propagation: Propagation, causes: Causes): void {
+    if (this.toRecheck.size > 0) this.decide(now, watched, propagation, causes);
   }
 
-  private decide(now: Micros, watched: Watched, carriage: Carriage, causes: Causes): void {
-    const restless = [...this.restless];
-    this.restless.clear();
-    for (const version of restless) {
+  private decide(
+    now: Micros,
+    watched: LiveRunState,
+    propagation: Propagation,
+    causes: Causes,
+  ): void {
+    const toRecheck = [...this.toRecheck];
+    this.toRecheck.clear();
+    for (const version of toRecheck) {
       const write = watched.history.operation(version)!;
       if (this.survives(write)) {
         this.clear(version, write.op.key);
@@ -251,25 +255,26 @@ export class LostWrites {
       const holders = this.holders(this.slotsOf(write), write.op.key);
       if (holders.length === 0) continue;
       const replaced = holders.filter((held) => this.stamps.beats(held, version));
-      // Once it is back somebody may pay on from there, before it hears of what has replaced it.
-      if (this.isAsleep(write)) continue;
-      if (replaced.length < holders.length && this.mayComeBack(write, watched, carriage)) continue;
+      // Not lost yet: after a restart, a payment may build on it before the newer version arrives.
+      if (this.isOnCrashedReplica(write)) continue;
+      if (replaced.length < holders.length && this.mayComeBack(write, watched, propagation))
+        continue;
       this.clear(version, write.op.key);
       this.found.push(this.describe(write, now, replaced, holders, watched, causes));
       this.lost.set(version, true);
     }
   }
 
-  /** `version` was replaced somewhere: it and its ancestors, as far as nobody else holds them. */
+  /** After `version` is replaced on a replica, suspects it and its ancestors unless they survive elsewhere. */
   private suspectFrom(version: VersionId, history: History): void {
     const seen = new Set<VersionId>();
     const ahead = [version];
     for (let v = ahead.pop(); v !== undefined; v = ahead.pop()) {
       const write = history.operation(v);
-      // What a lost one descends from was suspected with it.
+      // Stop at a lost write: its ancestors were already suspected along with it.
       if (seen.has(v) || !write || this.lost.get(v) || this.survives(write)) continue;
       seen.add(v);
-      if (write.outcome === 'ok' && !this.isKept(write)) this.suspect(v, write.op.key);
+      if (write.outcome === 'ok' && !this.cannotBeLost(write)) this.suspect(v, write.op.key);
       ahead.push(...this.ancestry.parentsOf(v));
     }
   }
@@ -278,19 +283,19 @@ export class LostWrites {
     const known = this.suspects.get(key);
     if (known) known.add(version);
     else this.suspects.set(key, new Set([version]));
-    this.restless.add(version);
+    this.toRecheck.add(version);
   }
 
   private clear(version: VersionId, key: Key): void {
     const known = this.suspects.get(key);
     known?.delete(version);
-    this.restless.delete(version);
+    this.toRecheck.delete(version);
     if (known?.size === 0) this.suspects.delete(key);
   }
 
   /**
-   * What a replica holds of a key has changed to `version`. If nobody else holds that, suspects that
-   * it descends from are safe; those that every copy's stamp now beats are to be decided about.
+   * Called when a replica's version of a key changes. If it is the only holder, clears the suspects that `version`
+   * descends from. Rechecks suspects older than every replica's version.
    */
   private replacedBy(version: VersionId, key: Key, slots: readonly Slot[]): void {
     const suspects = this.suspects.get(key);
@@ -301,19 +306,19 @@ export class LostWrites {
     }
     const oldest = holders.reduce((a, b) => (this.stamps.beats(a, b) ? b : a));
     for (const suspect of suspects)
-      if (this.stamps.beats(oldest, suspect)) this.restless.add(suspect);
+      if (this.stamps.beats(oldest, suspect)) this.toRecheck.add(suspect);
   }
 
-  /** Anything may have become of a key's suspects. */
-  private wake(key: Key): void {
-    for (const version of this.suspects.get(key) ?? []) this.restless.add(version);
+  /** Marks all suspects of a key for a recheck. */
+  private recheckKey(key: Key): void {
+    for (const version of this.suspects.get(key) ?? []) this.toRecheck.add(version);
   }
 
   private slotsOf(write: OperationRecord): readonly Slot[] {
     return this.slots.get(write.service) ?? NO_SLOTS;
   }
 
-  /** What the live responsible replicas hold of a key. */
+  /** The versions of a key on the live responsible replicas. */
   private holders(slots: readonly Slot[], key: Key): VersionId[] {
     return slots.map((slot) => this.held[slot]!.get(key)).filter((held) => held !== undefined);
   }
@@ -322,7 +327,7 @@ export class LostWrites {
     let searched: VersionId | undefined;
     for (const slot of this.slotsOf(write)) {
       const held = this.held[slot]!.get(write.op.key);
-      // Nearly always all replicas hold the same.
+      // Replicas usually hold the same version, so avoid repeating the search.
       if (held === undefined || held === searched) continue;
       if (this.ancestry.isAncestor(write.id, held)) return true;
       searched = held;
@@ -330,18 +335,22 @@ export class LostWrites {
     return false;
   }
 
-  /** A replica that is down had it, or what descends from it. */
-  private isAsleep({ id, op }: OperationRecord): boolean {
-    const had = this.memories.asleepOf(op.key);
+  /** True if a replica that is down held the write or a descendant when it crashed. */
+  private isOnCrashedReplica({ id, op }: OperationRecord): boolean {
+    const had = this.crashedState.versionsOnCrashed(op.key);
     return had.some((version) => this.ancestry.isAncestor(id, version));
   }
 
-  /** A hint, a message or a crashed replica's disk may still bring the write back. */
-  private mayComeBack(write: OperationRecord, watched: Watched, carriage: Carriage): boolean {
-    if (carriage.of(write.id).some(({ fate }) => fate === 'flying')) return true;
+  /** True if a hint, a message in flight or a crashed replica's disk may still restore the write. */
+  private mayComeBack(
+    write: OperationRecord,
+    watched: LiveRunState,
+    propagation: Propagation,
+  ): boolean {
+    if (propagation.of(write.id).some(({ fate }) => fate === 'flying')) return true;
     return this.slotsOf(write).some((slot) => {
       const { state, protocol } = watched.replicas[slot]!;
-      // Hints of writes that are in doubt are among the latest.
+      // Search from the end: a suspect's hint is usually among the newest.
       return (
         !state || protocol.hintsFor(state).findLast((hint) => hint.version.value.id === write.id)
       );
@@ -353,11 +362,10 @@ export class LostWrites {
     now: Micros,
     replaced: readonly VersionId[],
     holders: readonly VersionId[],
-    watched: Watched,
+    watched: LiveRunState,
     causes: Causes,
   ): LostWrite {
-    // Where nothing beats its stamp, what stands there is older or never met it; and what beat one that
-    // nobody ever held is the newest of them.
+    // If no held version has a later timestamp than the write, report the newest as its replacement.
     const newest = holders.reduce((a, b) => (this.stamps.beats(b, a) ? b : a));
     const replacedBy = replaced[0] ?? newest;
     return {
@@ -384,13 +392,13 @@ export class LostWrites {
       );
       if (crashed) return 'crash';
     }
-    // An older write that wins did so by its stamp alone.
+    // A write that finished before this one began can have won only through clock skew.
     const winner = history.operation(replacedBy);
     const older = winner?.outcome === 'ok' && winner.finishedIndex < write.invokedIndex;
-    // It was made of what a replica had left that once knew better.
+    // Blame a crash if the winner was built on a replica that had lost this write in one.
     const madeOf = winner?.reply?.answeredBy.map((replica) => this.slotsOf(write)[replica]!) ?? [];
-    if (madeOf.some((slot) => this.memories.hasForgotten(slot, write.id))) return 'crash';
-    // One that nobody ever held was beaten where it was made.
+    if (madeOf.some((slot) => this.crashedState.hasForgotten(slot, write.id))) return 'crash';
+    // A write that no replica ever held lost to a later timestamp at its coordinator.
     const beaten = byStamp || this.stamps.get(write.id) === undefined;
     return beaten && older ? 'skew' : 'concurrent-lww';
   }

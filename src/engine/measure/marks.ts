@@ -1,15 +1,15 @@
-/** What the measures say of each operation, as `MARK` bits: kept as the history grows. */
+/** Stores the `MARK` bits of each operation in the history. */
 
 const CHUNK_BITS = 11;
 const CHUNK = 1 << CHUNK_BITS;
 
-export class Marks {
+export class OperationMarks {
   private length = 0;
   private chunks: Uint8Array[] = [];
-  /** Whether a chunk may be written in place: no clone has it. */
+  /** By chunk: true if no clone shares it, so it can be written in place. */
   private owns: boolean[] = [];
 
-  /** By position in the history; a snapshot. */
+  /** A snapshot of the marks, indexed by position in the history. */
   get bytes(): Uint8Array {
     const bytes = new Uint8Array(this.length);
     this.chunks.forEach((chunk, i) =>
@@ -18,14 +18,14 @@ export class Marks {
     return bytes;
   }
 
-  /** The next operation of the history was invoked. */
+  /** Adds an entry for a newly invoked operation. */
   began(): void {
     if (this.length++ % CHUNK > 0) return;
     this.owns[this.chunks.length] = true;
     this.chunks.push(new Uint8Array(CHUNK));
   }
 
-  /** `position`: of the operation in the history. */
+  /** Sets mark bits on the operation at `position` in the history. */
   add(position: number, marks: number): void {
     const { chunks, owns } = this;
     const chunk = position >> CHUNK_BITS;
@@ -36,8 +36,8 @@ export class Marks {
     chunks[chunk]![position & (CHUNK - 1)]! |= marks;
   }
 
-  clone(): Marks {
-    const copy = new Marks();
+  clone(): OperationMarks {
+    const copy = new OperationMarks();
     copy.length = this.length;
     copy.chunks = this.chunks.slice();
     copy.owns = this.owns.fill(false).slice();

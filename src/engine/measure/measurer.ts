@@ -1,6 +1,6 @@
 /**
- * All measures of a run: an observer of the kernel and the listener of the history. What the clients saw
- * comes from the history alone; what needs replica state says so by living here and not in checker/.
+ * Collects all measures of a run by observing the kernel and the history. Unlike checker/, it may read replica
+ * state.
  */
 import { LinearizabilityChecker } from '../checker/linearizability.ts';
 import { SessionChecker } from '../checker/sessions.ts';
@@ -14,7 +14,7 @@ import type { HistoryEvent, OperationRecord } from '../history/history.ts';
 import type { HostPair, PairFault } from '../kernel/pairs.ts';
 import type { Flight, Observer, ReplicaView, Slot } from '../kernel/ports.ts';
 import type {
-  Answering,
+  ProtocolInfo,
   ClientId,
   Input,
   Key,
@@ -26,68 +26,72 @@ import type {
 } from '../model.ts';
 import { AvailabilityMeter } from './availability.ts';
 import { agree, Convergence } from './convergence.ts';
-import { canDecide } from './deciders.ts';
+import { formsMajority } from './voters.ts';
 import { divergence, hintsWaiting } from './divergence.ts';
-import { Flow } from './flow.ts';
-import { Freshness } from './freshness.ts';
-import type { Knowledge } from './knowledge.ts';
-import { Marks } from './marks.ts';
+import { TrafficMeter } from './traffic-meter.ts';
+import { FreshnessMeter } from './freshness.ts';
+import type { CrdtConsistencyMeter } from './crdt-consistency.ts';
+import { OperationMarks } from './marks.ts';
 import { MARK } from './measures.ts';
 import type { FoundViolation, LostWrite, Measures, ViolationCause } from './measures.ts';
-import type { Missed, Noted } from './missed.ts';
-import { Reach } from './reach.ts';
+import type { MissedWrites, VersionNote } from './missed-writes.ts';
+import { ReplicaReachability } from './reachability.ts';
 import { Sampler } from './sampler.ts';
 import { SeriesMeter } from './series.ts';
 import { SessionRounds } from './session-rounds.ts';
-import type { Watched, World } from './world.ts';
+import type { LiveRunState, World } from './world.ts';
 
 const LATEST_SESSIONS = 20;
 const NONE_LOST = new ChunkedList<LostWrite>();
-/** Raft promises that nobody is told anything older, cut or no cut. */
+/** The cause of any violation in a Raft-only run: Raft rules them out even during a partition. */
 const BUG: ViolationCause = { kind: 'bug' };
 
 export class Measurer implements Observer {
   readonly world: World;
-  /** By service. */
+  /** Replica slots by service name. */
   private readonly slots: ReadonlyMap<string, readonly Slot[]>;
-  private watched: Watched | null = null;
+  private watched: LiveRunState | null = null;
   private checker = new LinearizabilityChecker();
   private sessions: SessionRounds;
   private stalenessMeter = new StalenessMeter();
-  private flow = new Flow();
+  private trafficMeter = new TrafficMeter();
   private availability = new AvailabilityMeter();
-  /** Null where no service can miss a write. */
-  private readonly missed: Missed | null;
-  /** The same once it is concerned with every operation and message. */
-  private concerned: Missed | null;
-  /** Null where nothing merges. */
-  private readonly knowledge: Knowledge | null;
+  /** Null if no service can miss a write. */
+  private readonly missed: MissedWrites | null;
+  /** Same as `missed` once it needs to see every operation and message; null until then. */
+  private activeMissed: MissedWrites | null;
+  /** Null if the scenario has no CRDT keys. */
+  private readonly crdtMeter: CrdtConsistencyMeter | null;
   private convergence: Convergence;
   private sampler = new Sampler();
   private series: SeriesMeter;
-  private marks = new Marks();
+  private marks = new OperationMarks();
   private violations = new ChunkedList<FoundViolation>();
   private staleReads = new ByOperation<Staleness>();
-  private freshness = new Freshness();
-  private reach: Reach;
+  private freshness = new FreshnessMeter();
+  private reach: ReplicaReachability;
   private epoch: Measures['epoch'] = { since: 0, switched: false, verdict: 'ok', violations: 0 };
-  /** By name of a service that another protocol answers for since a switch: a check of what began since. */
+  /** By service name: a checker for the operations begun since the service's last protocol switch. */
   private sinceSwitch = new Map<string, LinearizabilityChecker>();
 
-  constructor(world: World, missed: Missed | null, knowledge: Knowledge | null = null) {
+  constructor(
+    world: World,
+    missed: MissedWrites | null,
+    crdtMeter: CrdtConsistencyMeter | null = null,
+  ) {
     this.world = world;
     this.slots = new Map(world.services.map(({ name, slots }) => [name, slots]));
     this.missed = missed;
-    this.concerned = missed?.isConcerned ? missed : null;
-    this.knowledge = knowledge;
+    this.activeMissed = missed?.isConcerned ? missed : null;
+    this.crdtMeter = crdtMeter;
     this.sessions = this.inRounds(new SessionChecker((a, b) => this.orderOf(a, b)));
     this.convergence = new Convergence(world);
-    this.reach = new Reach(world);
+    this.reach = new ReplicaReachability(world);
     this.series = new SeriesMeter(world);
   }
 
-  /** Hands over what changes and lives elsewhere: at the start, and to every clone. */
-  attach(watched: Watched): void {
+  /** Connects the run's replicas and history. Call at the start and on every clone. */
+  attach(watched: LiveRunState): void {
     this.watched = watched;
     watched.history.listen((event, record) => this.onEvent(event, record));
   }
@@ -97,12 +101,12 @@ export class Measurer implements Observer {
     const copy = new Measurer(
       this.world,
       this.missed?.clone() ?? null,
-      this.knowledge?.clone() ?? null,
+      this.crdtMeter?.clone() ?? null,
     );
     copy.checker = this.checker.clone();
     copy.sessions = copy.inRounds(sessions.clone((a, b) => copy.orderOf(a, b)));
     copy.stalenessMeter = this.stalenessMeter.clone();
-    copy.flow = this.flow.clone();
+    copy.trafficMeter = this.trafficMeter.clone();
     copy.availability = this.availability.clone();
     copy.convergence = this.convergence.clone();
     copy.sampler = this.sampler.clone();
@@ -117,27 +121,27 @@ export class Measurer implements Observer {
     return copy;
   }
 
-  /** How stale a read was; undefined when it was fresh, or no ok read. */
+  /** Returns a read's staleness; undefined if it was fresh or not a successful read. */
   staleness(read: OperationId): Staleness | undefined {
     return this.staleReads.get(read);
   }
 
-  /** How a client stands with the session guarantees. */
+  /** Returns a client's status for each session guarantee. */
   session(client: ClientId): SessionStatus {
     return this.sessions.finish().status(client);
   }
 
-  /** When the next sample is due; what happens at that instant belongs to it. */
+  /** Time of the next sample, which includes the events at that instant. */
   get sampleAt(): Micros {
     return this.sampler.nextAt;
   }
 
-  /** Everything up to `sampleAt` has happened, and nothing after it. */
+  /** Takes a sample. Call after all events up to `sampleAt` and before any later one. */
   sample(messages: { readonly sent: number; readonly lost: number }): void {
     const apart = divergence(this.world, this.attached());
     this.sampler.take({
       sent: messages.sent,
-      serving: this.flow.traffic.serving,
+      serving: this.trafficMeter.traffic.serving,
       lost: messages.lost,
       behind: apart.replicas,
       keys: apart.keys,
@@ -152,7 +156,7 @@ export class Measurer implements Observer {
     return this.missed?.lost ?? NONE_LOST;
   }
 
-  /** When the copies came to agree after the last repair, or null. */
+  /** When the replicas converged after the last heal; null if they have not, or nothing was healed. */
   get reunitedAt(): Micros | null {
     return this.convergence.healedBefore ? this.convergence.convergedAt : null;
   }
@@ -167,10 +171,10 @@ export class Measurer implements Observer {
       violations: this.violations.items,
       underRule: this.underRule(),
       epoch: this.epoch,
-      staleReads: this.flow.stale.reads,
-      stale: this.flow.stale,
-      latency: this.flow.latency(),
-      traffic: this.flow.traffic,
+      staleReads: this.trafficMeter.stale.reads,
+      stale: this.trafficMeter.stale,
+      latency: this.trafficMeter.latency(),
+      traffic: this.trafficMeter.traffic,
       sessions: { violations: sessions.violationCount, latest: sessions.latest(LATEST_SESSIONS) },
       divergence: divergence(this.world, watched),
       hints: hintsWaiting(this.world, watched),
@@ -181,49 +185,49 @@ export class Measurer implements Observer {
       agree: agree(this.world, watched),
       convergedAt: this.convergence.convergedAt,
       stuckSince: this.convergence.stuckSince,
-      ...this.knowledge?.measures(),
+      ...this.crdtMeter?.measures(),
     };
   }
 
-  /** Of data that merges among these keys. */
+  /** Returns the CRDT measures for the keys that `has` accepts. */
   merged(has: (service: string, key: Key) => boolean): Partial<Measures> {
-    return this.knowledge?.measures(has) ?? {};
+    return this.crdtMeter?.measures(has) ?? {};
   }
 
   sent(flight: Flight): void {
-    this.flow.sent(flight.serves);
-    this.concerned?.sent(flight);
+    this.trafficMeter.sent(flight.serves);
+    this.activeMissed?.sent(flight);
   }
 
   delivered(flight: Flight): void {
     this.convergence.delivered(flight);
-    this.concerned?.delivered(flight);
+    this.activeMissed?.delivered(flight);
   }
 
   died(flight: Flight): void {
     this.convergence.died(flight);
-    this.concerned?.died(flight, this.attached());
+    this.activeMissed?.died(flight, this.attached());
   }
 
   waiting(now: Micros, flight: Flight, why: 'held' | 'paused'): void {
-    this.concerned?.waiting(now, flight, why);
+    this.activeMissed?.waiting(now, flight, why);
   }
 
   invoked(now: Micros, slot: Slot, request: Request): void {
     const reached = this.reachedFrom(slot);
-    this.availability.received(request.id, canDecide(reached, request.op.key));
-    this.concerned?.invoked(now, slot, request, this.attached(), reached);
+    this.availability.received(request.id, formsMajority(reached, request.op.key));
+    this.activeMissed?.invoked(now, slot, request, this.attached(), reached);
   }
 
-  /** Refused, but received by a live replica: that counts against the theorem's availabilities. */
+  /** A request rejected for overload still reached a live replica, so it lowers formal availability. */
   overloaded(_now: Micros, slot: Slot, request: Request): void {
-    this.availability.received(request.id, canDecide(this.reachedFrom(slot), request.op.key));
+    this.availability.received(request.id, formsMajority(this.reachedFrom(slot), request.op.key));
   }
 
   stepped(now: Micros, slot: Slot, input: Input<ProtocolTypes>): void {
-    this.knowledge?.stepped(now, slot, this.attached().replicas[slot]!);
-    this.concerned?.stepped(now, slot, input, this.attached());
-    if (this.convergence.isAwake(now)) this.converge(now, slot, input.kind === 'started');
+    this.crdtMeter?.stepped(now, slot, this.attached().replicas[slot]!);
+    this.activeMissed?.stepped(now, slot, input, this.attached());
+    if (this.convergence.isTracking(now)) this.converge(now, slot, input.kind === 'started');
   }
 
   private converge(now: Micros, slot: Slot, anew: boolean): void {
@@ -235,10 +239,10 @@ export class Measurer implements Observer {
   }
 
   responded(now: Micros, slot: Slot, id: OperationId): void {
-    this.concerned?.responded(now, slot, id);
+    this.activeMissed?.responded(now, slot, id);
   }
 
-  noted(now: Micros, slot: Slot, note: Noted): void {
+  noted(now: Micros, slot: Slot, note: VersionNote): void {
     this.missed?.noted(now, slot, note, this.attached());
   }
 
@@ -276,7 +280,7 @@ export class Measurer implements Observer {
     this.turnEpoch(before);
   }
 
-  /** Until it resumes a paused replica counts as one that is down, but it loses nothing. */
+  /** A paused replica counts as down until it resumes, but loses no state. */
   paused(now: Micros, slot: Slot): void {
     this.reach.forget();
     this.missed?.paused(now, slot);
@@ -293,12 +297,12 @@ export class Measurer implements Observer {
     this.turnEpoch(before);
   }
 
-  /** What was promised before and what is promised now are judged apart. */
-  switched(now: Micros, service: number, protocol: Answering | null): void {
+  /** Called on a mode switch. Starts a new epoch, so that each mode's guarantees are checked separately. */
+  switched(now: Micros, service: number, protocol: ProtocolInfo | null): void {
     this.epoch = { since: now, switched: true, verdict: 'ok', violations: 0 };
     if (protocol === null) return;
     this.sinceSwitch.set(this.world.services[service]!.name, new LinearizabilityChecker(true));
-    this.concerned = this.missed;
+    this.activeMissed = this.missed;
     this.missed?.switched(now, service, protocol.agreesBy, this.attached());
     this.convergence.switched(now, this.attached().replicas);
   }
@@ -306,34 +310,34 @@ export class Measurer implements Observer {
   private onEvent(event: HistoryEvent, record: OperationRecord): void {
     const { replicas } = this.attached();
     if (event.type === 'invoke') {
-      // The replica the client uses now: somebody may have moved it.
+      // Use the client's current replica, since the client may have been moved.
       const own = replicas[this.slots.get(record.service)?.[record.replica] ?? -1];
       this.availability.invoked(record.id, own !== undefined && own.up && !own.paused);
-      this.concerned?.began(record);
+      this.activeMissed?.began(record);
       this.marks.began();
     } else {
       this.mark(record, this.availability.finished(record));
-      this.flow.finished(record);
+      this.trafficMeter.finished(record);
       this.series.finished(record);
-      this.concerned?.finished(record);
+      this.activeMissed?.finished(record);
     }
-    if (!this.world.merges?.(event.service, event.key)) this.judge(event, record);
+    if (!this.world.merges?.(event.service, event.key)) this.checkRegister(event, record);
   }
 
-  /** What holds of registers alone. */
-  private judge(event: HistoryEvent, record: OperationRecord): void {
+  /** Runs the checks that apply only to registers: staleness, sessions and linearizability. */
+  private checkRegister(event: HistoryEvent, record: OperationRecord): void {
     if (event.type !== 'invoke') this.measureStaleness(event, record);
     this.sessions.push(event, record);
     const inAll = this.checker.push(event);
     const later = this.sinceSwitch.size > 0 ? this.sinceSwitch.get(event.service) : undefined;
     const sinceSwitch = later ? later.push(event) : inAll;
-    // An order that explains the whole run explains the end of it.
+    // If the whole run is linearizable, so is the part since the switch.
     const underRule = this.checker.verdict() === 'ok' ? null : sinceSwitch;
-    // Either may find what the other misses: after a contradiction a check begins anew.
+    // Either checker may find what the other misses, because each resets after a violation.
     const violation = underRule ?? inAll;
     if (!violation) return;
     const cause = this.missed?.causeOf(violation, this.attached()) ?? BUG;
-    // The check keeps nothing of it. Not by a spread: in Node each copy would have a shape of its own.
+    // Mutating is safe, as the checker drops the object. A spread would give each copy its own V8 shape.
     const found = Object.assign(violation, { cause });
     this.violations.push(underRule ? found : { ...found, inherited: true });
     this.series.violated(event.time);
@@ -349,7 +353,7 @@ export class Measurer implements Observer {
     const fresh = staleness.k === 0;
     this.freshness.read(event.time, fresh);
     if (fresh) return;
-    this.flow.wasStale({ read: record.id, ...staleness });
+    this.trafficMeter.wasStale({ read: record.id, ...staleness });
     this.staleReads.set(record.id, staleness);
     this.mark(record, MARK.stale);
   }
@@ -368,7 +372,7 @@ export class Measurer implements Observer {
     return this.missed?.orderOf(a, b);
   }
 
-  /** A new epoch begins with convergence after the last heal. */
+  /** Starts a new epoch if the replicas have just converged after a heal. */
   private turnEpoch(before: Micros | null): void {
     const now = this.convergence.convergedAt;
     if (now === null || now === before || !this.convergence.healedBefore) return;
@@ -382,12 +386,12 @@ export class Measurer implements Observer {
     return verdicts.includes('violated') ? 'violated' : 'ok';
   }
 
-  /** The live replicas of its service that a replica can ask now, itself among them. */
+  /** The live replicas of the same service that `slot` can reach now, including itself. */
   reachedFrom(slot: Slot): readonly ReplicaView[] {
     return this.reach.from(slot, this.attached().replicas);
   }
 
-  attached(): Watched {
+  attached(): LiveRunState {
     if (!this.watched) throw new Error('the measures are not attached to a run');
     return this.watched;
   }

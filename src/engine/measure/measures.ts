@@ -1,45 +1,41 @@
-/**
- * What the meters print. Every number is a recount of the history, or of the history and the replicas' state
- * where its basis is "state".
- */
+/** Types of a run's measures. All derive from the history; those marked "from replica state" also read the replicas. */
 import type { SessionViolation, Verdict, Violation } from '../checker/verdict.ts';
 import type { HostPair } from '../kernel/pairs.ts';
 import type { Slot } from '../kernel/ports.ts';
 import type { Key, Micros, OperationId, ReplicaId, VersionId } from '../model.ts';
-import type { Merged } from './knowledge.ts';
+import type { CrdtMeasures } from './crdt-consistency.ts';
 
-/** What caused a violation. */
 export type CauseKind =
   'cut' | 'lag' | 'skew' | 'loss' | 'crash' | 'overload' | 'lost-hint' | 'bug';
 export interface ViolationCause {
   readonly kind: CauseKind;
-  /** `cut` with a `flight`: index of the fibre it died on. */
+  /** For `cut` with a `flight`: index of the link on which the message was dropped. */
   readonly fibre?: number;
-  /** `cut` without a `flight`: the fibres (indices) that were cut then. */
+  /** For `cut` without a `flight`: indices of the links that were cut at the time. */
   readonly cut?: readonly number[];
-  /** `cut`: nothing was sent; a replica (index) that had the version and could not reach the other. */
+  /** For `cut` with no message sent: a replica that had the version but could not reach the reader's. */
   readonly holder?: ReplicaId;
-  /** `lag`: how long it was still travelling. */
+  /** For `lag`: how late the version was. */
   readonly lag?: Micros;
-  /** `cut` by a block: which pair of hosts (indices, from and to), in place of `fibre` and `cut`. */
+  /** For `cut` caused by a block: the host indices (from, to). Replaces `fibre` and `cut`. */
   readonly pair?: HostPair;
-  /** `lag`: it had arrived and waited, at a held pair of hosts or at a paused host. */
+  /** For `lag`: set if the message had arrived but was waiting at a held pair or a paused host. */
   readonly waited?: 'held' | 'paused';
-  /** `skew` under Raft: the replica led no more, and its lease said otherwise. */
+  /** For `skew` under Raft: a deposed leader served the read because its lease seemed valid. */
   readonly lease?: true;
-  /** The flight that never arrived (or came too late), if any, and the replica (index) that sent it. */
+  /** Id of the message that was dropped or late, if any. `sender` is the replica that sent it. */
   readonly flight?: number;
   readonly sender?: ReplicaId;
-  /** The version that was missed, the operation whose answer missed it, and the replica that gave it. */
+  /** The missed version. `reader` is the operation that missed it, and `replica` served that operation. */
   readonly missed?: VersionId;
   readonly reader?: OperationId;
   readonly replica?: ReplicaId;
-  /** The moment that shows it: the flight's death, else the answer, with the flight still on its way. */
+  /** The time that best shows the cause: when the message was dropped, or else when the reply was sent. */
   readonly at?: Micros;
 }
 export interface FoundViolation extends Violation {
   readonly cause: ViolationCause;
-  /** It contradicts only what came before a switch of mode. */
+  /** Set if the violation conflicts only with operations from before a mode switch. */
   readonly inherited?: true;
 }
 
@@ -47,7 +43,7 @@ export interface LostWrite {
   readonly version: VersionId;
   readonly key: Key;
   readonly data: number | null;
-  /** The version that replaced it, if any. */
+  /** The version that replaced the lost write, if any. */
   readonly replacedBy: VersionId;
   readonly at: Micros;
   readonly cause: 'concurrent-lww' | 'skew' | 'log-truncation' | 'mode-switch' | 'crash';
@@ -55,56 +51,56 @@ export interface LostWrite {
 
 export interface Availability {
   readonly answered: number;
-  /** Operations that finished or whose deadline passed. */
+  /** Number of operations that finished or passed their deadline. */
   readonly closed: number;
 }
 
-/** A stretch of the run in which the same sites can reach each other. */
+/** A period of the run during which reachability between sites does not change. */
 export interface Period {
   readonly since: Micros;
-  /** Null while it lasts. */
+  /** Null for the current period. */
   readonly until: Micros | null;
-  /** The fibres (indices) that were cut when it began. */
+  /** Indices of the links that were cut when the period began. */
   readonly cut: readonly number[];
-  /** Requests made and ended within it. A side's id is the lowest index among its sites. */
+  /** Requests that began and ended in the period, by partition side (id: its lowest site index). */
   readonly sides: readonly (Availability & { readonly id: number })[];
-  /** The same requests by the site (index) of their client. */
+  /** The period's requests by the site index of their client. */
   readonly byPlace: readonly Availability[];
 }
 
-/** What ended within one second of the run. */
-export interface Second {
-  /** Its start. */
+/** Totals for the operations that ended in one second of the run. */
+export interface SecondSummary {
+  /** Start of the second. */
   readonly at: Micros;
   readonly violations: number;
   readonly writeP50: Micros | null;
-  /** By period (index) and side (id). */
+  /** Request counts by period index and side id. */
   readonly requests: readonly (Availability & { readonly period: number; readonly side: number })[];
 }
 
-/** What the measures say of one operation, as bits: who counted it, and what it broke. */
+/** Flag bits per operation: the availability definitions that count it, and the guarantees it broke. */
 export const MARK = { total: 1, sticky: 2, majority: 4, stale: 8, session: 16 } as const;
 
-/** Counters at one moment, each from the start, and how far the copies were apart at it. */
-export interface Sample {
+/** Cumulative message counts and replica divergence at one moment. */
+export interface MeterSample {
   readonly at: Micros;
-  /** Messages sent, those that served a client operation, and those that died. */
+  /** Messages sent. `serving` counts those for client operations and `lost` those dropped. */
   readonly sent: number;
   readonly serving: number;
   readonly lost: number;
-  /** Live replicas behind the newest, and keys on which live replicas differ (basis: state). */
+  /** Live replicas behind the newest version; `keys` counts divergent keys. From replica state. */
   readonly behind: number;
   readonly keys: number;
 }
 
-/** The run so far as evenly spaced samples: few enough to draw, however long it is. */
-export interface Samples {
-  /** Micros between two of them; doubles whenever there are too many. */
+/** Evenly spaced samples of the run so far, bounded in number for charting. */
+export interface MeterSamples {
+  /** Sample interval in microseconds. Doubles whenever there are too many samples. */
   readonly every: Micros;
-  readonly list: readonly Sample[];
+  readonly list: readonly MeterSample[];
 }
 
-/** Ok operations from invocation to answer, retries included; exact quantiles by nearest rank. */
+/** Exact nearest-rank latency quantiles of successful operations, including retries. */
 export interface LatencySummary {
   readonly count: number;
   readonly p50: Micros | null;
@@ -113,17 +109,16 @@ export interface LatencySummary {
   readonly max: Micros | null;
 }
 
-/** Messages and what came of them. */
-export interface Traffic {
-  /** All messages sent, legs between clients and replicas included. */
+export interface TrafficCounts {
+  /** All messages sent, including those between clients and replicas. */
   readonly sent: number;
-  /** Of these, those that serve a client operation: no heartbeats, votes, background repair. */
+  /** Messages sent for client operations, which excludes heartbeats, votes and background repair. */
   readonly serving: number;
-  /** Operations answered: ok and declined. */
+  /** Operations that ended as `ok` or `declined`. */
   readonly answered: number;
 }
 
-/** An ok read that missed `k` acknowledged writes, the first of them `t` micros old (values only). */
+/** A successful read that missed `k` acknowledged writes, the oldest of them `t` µs old. */
 export interface StaleRead {
   readonly read: OperationId;
   readonly k: number;
@@ -133,17 +128,17 @@ export interface StaleSummary {
   readonly reads: number;
   readonly worstK: number;
   readonly worstT: Micros;
-  /** Newest last, 50 at most. */
+  /** The latest 50 stale reads at most, newest last. */
   readonly latest: readonly StaleRead[];
 }
 
-/** How far the copies are apart at this instant (basis: state). */
-export interface Divergence {
-  /** Live replicas that hold another version than the newest of some key they are responsible for. */
+/** How much the replicas differ right now. From replica state. */
+export interface ReplicaDivergence {
+  /** Number of live replicas that lack the newest version of a key they are responsible for. */
   readonly replicas: number;
-  /** Keys on which live responsible replicas differ. */
+  /** Number of keys on which live responsible replicas differ. */
   readonly keys: number;
-  /** The first 16 of these keys, and who is behind on each. */
+  /** The first 16 divergent keys, each with the replicas that are behind. */
   readonly differing: readonly {
     readonly service: string;
     readonly key: Key;
@@ -151,15 +146,15 @@ export interface Divergence {
   }[];
 }
 
-/** Hints kept at `holder` for an absent `owner` (slots; basis: state). */
+/** The number of hints stored at `holder` for the unreachable `owner`. From replica state. */
 export interface HintsWaiting {
   readonly holder: Slot;
   readonly owner: Slot;
   readonly count: number;
 }
 
-/** Everything the meters print; a recount of the history (and state where `basis` says so). */
-export interface Measures extends Partial<Merged> {
+/** All measures of a run at one moment. */
+export interface Measures extends Partial<CrdtMeasures> {
   readonly operations: {
     invoked: number;
     ok: number;
@@ -167,19 +162,19 @@ export interface Measures extends Partial<Merged> {
     failed: number;
     unknown: number;
   };
-  /** By place (site index of the client) over the whole run. */
+  /** Availability over the whole run, by the client's site index. */
   readonly byPlace: readonly Availability[];
-  /** From the start; the last one is in force. */
+  /** All reachability periods so far. The last is the current one. */
   readonly periods: readonly Period[];
-  /** Those in which an operation ended; the last one may not be over. */
-  readonly seconds: readonly Second[];
-  /** The theorem's availabilities, by definition. */
+  /** The seconds in which an operation ended. The last may be incomplete. */
+  readonly seconds: readonly SecondSummary[];
+  /** Availability under each formal definition; see README.md. */
   readonly formal: Readonly<Record<'total' | 'sticky' | 'majority', Availability>>;
   readonly verdict: Verdict;
   readonly violations: readonly FoundViolation[];
-  /** Where protocols were switched: of what began since then at those services. Else as `verdict`. */
+  /** Verdict on operations begun since the last protocol switch. Equals `verdict` if there was none. */
   readonly underRule: Verdict;
-  /** Since convergence after the last heal, or since the last switch of a mode (or the start). */
+  /** Verdict since the latest of: the start, a mode switch, or convergence after a heal. */
   readonly epoch: {
     readonly since: Micros;
     readonly switched: boolean;
@@ -189,25 +184,25 @@ export interface Measures extends Partial<Merged> {
   readonly staleReads: number;
   readonly stale: StaleSummary;
   readonly latency: { readonly read: LatencySummary; readonly write: LatencySummary };
-  readonly traffic: Traffic;
-  /** Breaches of session guarantees, all clients; the newest 20. */
+  readonly traffic: TrafficCounts;
+  /** Session guarantee violations of all clients: the count and the latest 20. */
   readonly sessions: { readonly violations: number; readonly latest: readonly SessionViolation[] };
-  readonly divergence: Divergence;
+  readonly divergence: ReplicaDivergence;
   readonly hints: readonly HintsWaiting[];
-  /** Ok reads of the last 10 model seconds, and how many of them were not stale. */
+  /** Successful reads in the last 10 simulated seconds, and how many of them were fresh. */
   readonly freshness: { readonly fresh: number; readonly reads: number };
   readonly lostWrites: readonly LostWrite[];
-  /** `MARK` bits by position in the history. */
+  /** Each operation's `MARK` bits, by position in the history. */
   readonly marks: Uint8Array;
-  readonly samples: Samples;
-  /** Whether, at this instant, all live replicas hold the same newest version of every key. */
+  readonly samples: MeterSamples;
+  /** True if all live replicas currently hold the same version of every key. */
   readonly agree: boolean;
   readonly convergedAt: Micros | null;
   /**
-   * Since when copies that still lack something have had nothing to wait for but their own rounds of telling
-   * each other; null when none lacks anything, or something stands between them.
+   * Since when lagging replicas have waited only for their own repair rounds. Null if no replica lags, or a fault
+   * separates them.
    */
   readonly stuckSince: Micros | null;
-  /** Where some keys are measured: confirmed changes of data that merges that no running copy has. */
+  /** Acknowledged CRDT updates that no running replica has. Set only when measuring a subset of keys. */
   readonly lost?: number;
 }

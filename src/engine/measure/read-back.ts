@@ -1,4 +1,4 @@
-/** How fresh the reads of those who follow a writer were, as a recount of the history. */
+/** Computes read staleness from a finished history. */
 import { StalenessMeter } from '../checker/staleness.ts';
 import type { Staleness } from '../checker/staleness.ts';
 import { asOf } from '../history/as-of.ts';
@@ -6,7 +6,7 @@ import type { OperationRecord } from '../history/history.ts';
 import { eventsOf } from '../history/recorder.ts';
 import type { ClientId, Micros, OperationId } from '../model.ts';
 
-/** How far behind each ok read was. */
+/** Returns the staleness of each successful read. */
 export function stalenessOf(
   records: readonly OperationRecord[],
 ): ReadonlyMap<OperationId, Staleness> {
@@ -21,8 +21,8 @@ export function stalenessOf(
   return behind;
 }
 
-/** Answers that were out of date for longer than they said they might be. */
-export function olderThanTold(records: readonly OperationRecord[]): number {
+/** Counts replies that were staler than the age they stated. */
+export function countOlderThanStated(records: readonly OperationRecord[]): number {
   const behind = stalenessOf(records);
   return records.filter((record) => {
     const [known, { k, t } = { k: 0, t: 0 }] = [asOf(record), behind.get(record.id)];
@@ -31,9 +31,8 @@ export function olderThanTold(records: readonly OperationRecord[]): number {
 }
 
 /**
- * How many newer acknowledged writes a read has missed that follows a write, by how long after its answer
- * it began; `afterOf` tells
- * it of a client, undefined for who follows nobody.
+ * Returns how many newer acknowledged writes each follow-up read missed, grouped by its delay after the write.
+ * `afterOf` gives a client's delay, or undefined if it follows no writer.
  */
 export function readBack(
   records: readonly OperationRecord[],

@@ -1,11 +1,11 @@
-/** Availability by side of a partition, and the run second by second: what the live charts draw. */
+/** Data for the live charts: availability by partition side, and totals per second. */
 import { ChunkedList } from '../history/chunked-list.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { Micros } from '../model.ts';
-import { answered } from './availability.ts';
-import { quantile } from './latency.ts';
-import type { Measures, Period, Second } from './measures.ts';
-import { components } from './world.ts';
+import { isServed } from './availability.ts';
+import { nearestRankQuantile } from './latency.ts';
+import type { Measures, Period, SecondSummary } from './measures.ts';
+import { siteComponents } from './world.ts';
 import type { World } from './world.ts';
 
 const SECOND: Micros = 1_000_000;
@@ -15,7 +15,7 @@ interface Count {
   closed: number;
 }
 
-/** The second that is being counted. */
+/** Running totals for the current second. */
 interface OpenSecond {
   readonly at: Micros;
   violations: number;
@@ -23,11 +23,11 @@ interface OpenSecond {
   readonly requests: (Count & { readonly period: number; readonly side: number })[];
 }
 
-/** The period in force. A side's id is the lowest index among its sites. */
+/** The current reachability period. A side's id is its lowest site index. */
 interface OpenPeriod {
   readonly since: Micros;
   readonly cut: readonly number[];
-  /** By site, the id of its side. */
+  /** The side id of each site. */
   readonly sideOf: readonly number[];
   readonly sides: readonly (Count & { readonly id: number; readonly hasReplicas: boolean })[];
   readonly byPlace: readonly Count[];
@@ -40,42 +40,47 @@ const openSecond = (at: Micros): OpenSecond => ({
   requests: [],
 });
 
-const copies = <T extends object>(list: readonly T[]): T[] => list.map((one) => ({ ...one }));
+const shallowCopies = <T extends object>(list: readonly T[]): T[] =>
+  list.map((one) => ({ ...one }));
 
 function count(into: Count, yes: boolean): void {
   into.closed++;
   if (yes) into.answered++;
 }
 
-function closedSecond({ at, violations, writeLatencies, requests }: OpenSecond): Second {
-  const writeP50 = quantile(Float64Array.from(writeLatencies).sort(), 0.5);
-  return { at, violations, writeP50, requests: copies(requests) };
+function closedSecond({ at, violations, writeLatencies, requests }: OpenSecond): SecondSummary {
+  const writeP50 = nearestRankQuantile(Float64Array.from(writeLatencies).sort(), 0.5);
+  return { at, violations, writeP50, requests: shallowCopies(requests) };
 }
 
 function closedPeriod({ since, cut, sides, byPlace }: OpenPeriod, until: Micros | null): Period {
   const counts = sides.map(({ id, answered, closed }) => ({ id, answered, closed }));
-  return { since, until, cut, sides: counts, byPlace: copies(byPlace) };
+  return { since, until, cut, sides: counts, byPlace: shallowCopies(byPlace) };
 }
 
 export class SeriesMeter {
   private readonly world: World;
   private readonly periods: ChunkedList<Period>;
-  private readonly seconds: ChunkedList<Second>;
+  private readonly seconds: ChunkedList<SecondSummary>;
   private period: OpenPeriod;
   private second: OpenSecond;
 
-  /** `original` is for `clone`. */
+  /** Only `clone` passes `original`. */
   constructor(world: World, original?: SeriesMeter) {
     this.world = world;
     this.periods = original?.periods.clone() ?? new ChunkedList();
     this.seconds = original?.seconds.clone() ?? new ChunkedList();
-    const period = original?.period ?? this.openPeriod(0, [], components(world, new Set()));
+    const period = original?.period ?? this.openPeriod(0, [], siteComponents(world, new Set()));
     const second = original?.second ?? openSecond(0);
-    this.period = { ...period, sides: copies(period.sides), byPlace: copies(period.byPlace) };
+    this.period = {
+      ...period,
+      sides: shallowCopies(period.sides),
+      byPlace: shallowCopies(period.byPlace),
+    };
     this.second = {
       ...second,
       writeLatencies: second.writeLatencies.slice(),
-      requests: copies(second.requests),
+      requests: shallowCopies(second.requests),
     };
   }
 
@@ -83,12 +88,12 @@ export class SeriesMeter {
     return new SeriesMeter(this.world, this);
   }
 
-  /** A cut or heal that leaves everybody on their side only reroutes: the period goes on. */
+  /** Starts a new period, unless the cut or heal leaves every site on the same side. */
   cutChanged(now: Micros, cut: Iterable<number>): void {
     const fibres = new Set(cut);
-    const sideOf = components(this.world, fibres);
+    const sideOf = siteComponents(this.world, fibres);
     if (sideOf.every((side, site) => side === this.period.sideOf[site])) return;
-    // One gesture cuts several fibres at the same instant, and begins one period.
+    // Several links cut at the same instant start only one period.
     const isEmpty = !this.second.requests.some(({ period }) => period === this.periods.length);
     if (this.period.since < now || !isEmpty) this.periods.push(closedPeriod(this.period, now));
     this.period = this.openPeriod(now, [...fibres], sideOf);
@@ -97,7 +102,7 @@ export class SeriesMeter {
   finished(record: OperationRecord): void {
     const { finishedAt, invokedAt, outcome, op } = record;
     const { requests, writeLatencies } = this.secondAt(finishedAt);
-    const yes = answered(record);
+    const yes = isServed(record);
     const side = this.sideOf(record);
     const period = this.periods.length;
     if (invokedAt >= this.period.since) {
@@ -131,7 +136,7 @@ export class SeriesMeter {
     return { since, cut, sideOf, sides, byPlace: sideOf.map(() => ({ answered: 0, closed: 0 })) };
   }
 
-  /** That of the replica which was asked; a client that is cut off from all replicas has its own. */
+  /** The side of the replica that the client asked, or the client's own side if it has no replica. */
   private sideOf({ place, service, replica }: OperationRecord): OpenPeriod['sides'][number] {
     const { sides, sideOf } = this.period;
     if (sides.length === 1) return sides[0]!;
@@ -150,8 +155,8 @@ export class SeriesMeter {
   }
 }
 
-/** The same series of some of a run's operations and violations, over the periods of the whole run. */
-export function seriesOf(
+/** Recomputes the series for a subset of operations and violations, over the whole run's periods. */
+export function subsetSeries(
   world: World,
   periods: readonly Period[],
   closed: readonly OperationRecord[],

@@ -1,24 +1,23 @@
 /**
- * The session guarantees, checked in rounds. What a session knows is spread over much memory and wanted once in
- * thousands of events, by when it has left the processor's cache; a round fetches it once for many answers.
- * Whoever looks or clones ends the round first, so nobody can tell.
+ * Checks session guarantees in batches, for cache locality: each session's state is large and rarely touched.
+ * Reading results or cloning flushes the batch first, so batching is not observable.
  */
 import type { SessionChecker } from '../checker/sessions.ts';
 import type { HistoryEvent, OperationRecord } from '../history/history.ts';
 import { completionEvent } from '../history/recorder.ts';
 import type { Stamps } from './stamps.ts';
 
-/** Answers and beginnings of changes in a round at most: a few milliseconds of work. */
+/** Maximum replies and write invocations per batch: a few milliseconds of work. */
 const ROUND = 4096;
 
 export class SessionRounds {
   private readonly checker: SessionChecker;
   private readonly stamps: Stamps | undefined;
   private readonly broken: (record: OperationRecord) => void;
-  /** Not their events: what waits for so long the garbage collector has to carry about. */
+  /** The pending batch. Holds records, not events, which would burden the garbage collector. */
   private readonly records: OperationRecord[] = [];
 
-  /** `stamps`: by which the checker orders versions. `broken`: told of each operation that broke a guarantee. */
+  /** `stamps` orders versions for the checker. `broken` is called for each operation that breaks a guarantee. */
   constructor(
     checker: SessionChecker,
     stamps: Stamps | undefined,
@@ -27,7 +26,7 @@ export class SessionRounds {
     this.checker = checker;
     this.stamps = stamps;
     this.broken = broken;
-    // An answer is judged by what was known when it came.
+    // Flush before a stamp changes, so that each reply is checked against the stamps of its time.
     if (stamps) stamps.beforeChange = () => this.finish();
   }
 
@@ -38,11 +37,11 @@ export class SessionRounds {
     if (this.records.push(record) === ROUND) this.finish();
   }
 
-  /** Checks all that waits. */
+  /** Checks the pending batch and returns the up-to-date checker. */
   finish(): SessionChecker {
     const { checker, records } = this;
     for (const record of records) {
-      if (record.outcome === null) checker.setOut(record);
+      if (record.outcome === null) checker.recordInvocation(record);
       else if (checker.push(completionEvent(record), record).length > 0) this.broken(record);
     }
     records.length = 0;

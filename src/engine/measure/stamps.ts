@@ -1,20 +1,20 @@
-/** What the conflict rule knows of each version that was on a replica, across switches of protocol. */
+/** The last-write-wins timestamp of every version seen on a replica, comparable across protocol switches. */
 import { ByOperation } from '../history/by-operation.ts';
 import type { HeldVersion, VersionId } from '../model.ts';
 
 type Stamp = HeldVersion['stamp'];
 
-/** Between the stamps of one protocol and those of the next: longer than any run. */
+/** Offset added to stamps per protocol switch. Larger than any run's duration. */
 const ERA = 2 ** 45;
 
 export const byStamp = (a: Stamp, b: Stamp): number => a[0] - b[0] || a[1] - b[1];
 
 export class Stamps {
-  /** Null: it has none so far, and somebody relies on that. */
+  /** Null means that the version has no stamp yet and a pending check relies on that. */
   private stamps: ByOperation<Stamp | null>;
-  /** Called before what somebody relies on changes. A clone starts with nobody. */
+  /** Called before a recorded stamp changes. Not cloned. */
   beforeChange: (() => void) | null = null;
-  /** Switches so far: what is stamped after one is newer than all before. */
+  /** Number of protocol switches so far. Stamps set after a switch are newer than all earlier ones. */
   private eras: number;
 
   constructor(stamps = new ByOperation<Stamp | null>(), eras = 0) {
@@ -22,7 +22,7 @@ export class Stamps {
     this.eras = eras;
   }
 
-  /** Another protocol stamps from now on. */
+  /** Call on a protocol switch, so that later stamps order after all earlier ones. */
   beginAnew(): void {
     this.eras++;
   }
@@ -31,7 +31,7 @@ export class Stamps {
     return this.stamps.get(version) ?? undefined;
   }
 
-  /** Somebody will ask for it later, and wants the answer of now. */
+  /** Ensures that `beforeChange` is called before this version's stamp is next set. */
   relyOn(version: VersionId): void {
     if (this.stamps.get(version) === undefined) this.stamps.set(version, null);
   }
@@ -41,7 +41,7 @@ export class Stamps {
     this.stamps.set(version, this.eras === 0 ? stamp : [stamp[0] + this.eras * ERA, stamp[1]]);
   }
 
-  /** Whether the conflict rule prefers `held`, so that `version` can never come back there. */
+  /** True if `held` has the later timestamp, so `version` can never replace it. */
   beats(held: VersionId, version: VersionId): boolean {
     const a = this.get(held);
     const b = this.get(version);

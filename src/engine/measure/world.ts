@@ -1,53 +1,53 @@
-/** What the measures know of a scenario, names resolved to indices, and who can reach whom. */
+/** The measures' view of a scenario, with names resolved to indices. */
 import type { History } from '../history/recorder.ts';
 import type { ReplicaView, Slot } from '../kernel/ports.ts';
 import type { AgreesBy, Content, HeldVersion, Key, Micros } from '../model.ts';
 
-/** The part that never changes during a run. */
+/** The parts of a scenario that stay constant during a run. */
 export interface World {
-  /** Number of sites, and the sites each fibre joins. */
+  /** Number of sites. `fibres` gives the two sites of each link. */
   readonly sites: number;
   readonly fibres: readonly { readonly a: number; readonly b: number }[];
-  /** By slot. */
+  /** One entry per replica, indexed by slot. */
   readonly slots: readonly {
     readonly service: number;
     readonly replica: number;
     readonly host: number;
     readonly site: number;
-    /** Micros that its clock gains in a second. */
+    /** Clock drift, in microseconds gained per second. */
     readonly drift: number;
   }[];
   readonly services: readonly {
     readonly name: string;
-    /** How its copies agree at first. */
+    /** How the service's replicas agree at the start of the run. */
     readonly agreesBy: AgreesBy;
     readonly slots: readonly Slot[];
     readonly keys: readonly Key[];
-    /** Leases allow for clocks that gain or lose so many micros in a second. */
+    /** The clock drift that leases tolerate, in microseconds per second. */
     readonly driftBound: number;
   }[];
-  /** The slot a client's requests go to. */
+  /** By client: the replica slot that its requests go to. */
   readonly clientSlots: readonly Slot[];
   /**
-   * Keys whose versions merge, or that keep each change by itself: what holds of registers is no question
-   * there, and the kind judges. Null: there are none.
+   * True for keys that merge or store each change separately, to which register checks do not apply. Null if the
+   * scenario has no such keys.
    */
   readonly merges: ((service: string, key: Key) => boolean) | null;
-  /** What a copy would show of a key whose versions merge; absent: there is none. */
+  /** Returns a CRDT's displayed value. Absent if the scenario has no CRDT. */
   readonly shows?: (service: string, key: Key, content: Content) => string;
-  /** Whether anybody ever writes without having looked. */
+  /** True if any client makes blind writes. */
   readonly overwrites: boolean;
-  /** End of the run: without a heal, convergence is judged from 10 s before it. */
+  /** Length of the run. Without a heal, convergence is measured from 10 s before its end. */
   readonly duration: Micros;
 }
 
-/** The parts that live elsewhere and change: handed over again after every clone. */
-export interface Watched {
+/** The mutable run state that measures read. Must be attached again after every clone. */
+export interface LiveRunState {
   readonly replicas: readonly ReplicaView[];
   readonly history: History;
 }
 
-/** What a replica that is up holds of each key, as long as it takes no step. */
+/** Returns a lookup of a running replica's version of each key, valid until its next step. */
 export function versionsOn({
   protocol,
   state,
@@ -57,10 +57,10 @@ export function versionsOn({
   return (key) => held.get(key);
 }
 
-/** Which component each site is in, given the fibres that are cut. */
-export function components(world: World, cut: ReadonlySet<number>): readonly number[] {
+/** Labels each site with the lowest site index in its connected component, given the cut links. */
+export function siteComponents(world: World, cut: ReadonlySet<number>): readonly number[] {
   const label = Array.from({ length: world.sites }, (_, site) => site);
-  // As many rounds as sites suffice; stages have a handful of sites.
+  // Simple label propagation: at most one round per site, and topologies have few sites.
   for (let changed = true; changed;) {
     changed = false;
     world.fibres.forEach(({ a, b }, fibre) => {

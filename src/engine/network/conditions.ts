@@ -1,28 +1,26 @@
 /**
- * What a fibre is like for a message that enters it, beyond cuts: loss, added time, storms. Everything is
- * asked for by the moment of entering, so that a message keeps what it met however often its route is looked
- * at again, and a storm ends without an event of its own.
+ * Link conditions other than cuts: loss, extra delay and storms. All are looked up by the time a message enters
+ * the link, so replanning a route gives the same result and a storm needs no end event.
  *
- * A storm makes every crossing `STORM_SLOWER` times as long, loses `STORM_LOSS` more of what enters, and makes
- * the fibre flap: in `FLAP_SHARE` of the windows of `FLAP_WINDOW`, drawn by (fibre, window) alone, nothing that
- * tries to enter gets through. Routing tables do not see flaps: they end sooner than anybody notices. Of a
- * fibre's capacity `STORM_BANDWIDTH` is left.
+ * A storm multiplies delay by `STORM_SLOWER` and capacity by `STORM_BANDWIDTH`, and adds `STORM_LOSS` to the loss
+ * rate. The link also flaps: it drops everything in a random `FLAP_SHARE` of its `FLAP_WINDOW`s. Flaps are too
+ * short for routing tables to notice.
  */
-import { purpose } from '../kernel/draws.ts';
-import type { Draws } from '../kernel/draws.ts';
+import { purpose } from '../kernel/random.ts';
+import type { KeyedRandom } from '../kernel/random.ts';
 import type { FibreCondition } from '../kernel/spec.ts';
 import type { Micros } from '../model.ts';
 
 export const STORM_SLOWER = 3;
 export const STORM_LOSS = 0.05;
 export const STORM_BANDWIDTH = 0.6;
-/** Windows are counted from time 0, so that every rule meets the same ones. */
+/** Flap windows are counted from time 0, so that every mode sees the same flaps. */
 export const FLAP_WINDOW: Micros = 200_000;
 export const FLAP_SHARE = 0.1;
 
 const FLAP = purpose('flap');
 
-/** A fibre's own values from a moment on. */
+/** A link's loss rate and extra delay from time `since` on. */
 interface Setting {
   readonly since: Micros;
   readonly loss: number;
@@ -34,12 +32,12 @@ interface Storm {
 }
 
 export class Conditions {
-  /** By fibre: the scenario's loss, and the time it adds from the start. */
+  /** By link: the loss rate and extra delay at the start of the run. */
   private readonly initial: readonly Setting[];
-  /** By fibre, the changes so far, latest last. Lists are replaced, never changed: clones share them. */
+  /** By link: the changes so far, oldest first. The inner lists are immutable, so clones share them. */
   private readonly settings: (readonly Setting[])[];
   private readonly storms: (readonly Storm[])[];
-  /** By fibre: it loses nothing, and has never been otherwise than at first. Most never are. */
+  /** By link: true if it is lossless and was never changed, which allows a fast path. */
   private readonly plain: boolean[];
 
   constructor(fibres: readonly { readonly loss: number }[], original?: Conditions) {
@@ -73,10 +71,7 @@ export class Conditions {
     return { loss, extra, stormUntil };
   }
 
-  /**
-   * How long a crossing that begins at `enter` takes, given how long the way and putting the message
-   * on the wire take on a usual day.
-   */
+  /** Time to cross the link from `enter`, given its normal propagation and transmission times. */
   crossing(fibre: number, enter: Micros, usual: Micros, onTheWire: Micros): Micros {
     if (this.isPlain(fibre)) return usual + onTheWire;
     const { extra } = this.setting(fibre, enter);
@@ -84,14 +79,14 @@ export class Conditions {
     return usual * STORM_SLOWER + Math.ceil(onTheWire / STORM_BANDWIDTH) + extra;
   }
 
-  /** Probability that a message which enters at `enter` is lost on the way. */
+  /** Probability that a message entering the link at `enter` is lost. */
   loss(fibre: number, enter: Micros): number {
     const { loss } = this.setting(fibre, enter);
     return this.isStormy(fibre, enter) ? Math.min(1, loss + STORM_LOSS) : loss;
   }
 
-  /** Whether the fibre is down, for the storm's sake, to who tries to enter at `enter`. */
-  flaps(fibre: number, enter: Micros, draws: Draws): boolean {
+  /** True if a storm has the link down at time `enter`. */
+  flaps(fibre: number, enter: Micros, draws: KeyedRandom): boolean {
     if (!this.isStormy(fibre, enter)) return false;
     const window = Math.floor(enter / FLAP_WINDOW);
     return draws.uniform(FLAP, fibre, 0, 0, 0, window, 0) < FLAP_SHARE;

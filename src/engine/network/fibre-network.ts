@@ -1,20 +1,16 @@
 /**
- * Sites joined by fibres. A message's route is fixed when it leaves, with the times
- * at which it enters and leaves each fibre; what happens to fibres afterwards changes its end:
+ * A network of sites joined by links (fibres). A message's route and per-link times are fixed when it is sent.
+ * Later changes to a link affect it as follows:
+ * - Cut: a message on the link is dropped at once; one yet to enter it is dropped at the cut.
+ * - Heal: a message that has not reached the cut continues.
+ * - Routing update, after `detectionDelay`: a message heading for a cut link is rerouted from its next site.
+ * - Set or storm: a message yet to enter the link is retimed on the same route.
  *
- *   cut f     on f: dies where it is | will enter f: will die at the cut | otherwise: nothing
- *   heal f    would have died at the cut of f and has not got there: goes on as if never cut
- *   + delay   tables change: would enter f: takes a new way from the next site it reaches
- *
- *   set, storm    will enter f: its times and its end are planned anew, on the same way
- *
- * What is lost may be sent again (kernel/streams.ts). Blocks and holds act where a message arrives
- * (kernel/gate.ts). A duplicate is a message of its own, with its own way and weather (kernel/mail.ts).
- * Simplified: a message's own size takes time on a fibre with a capacity; messages do not queue for
- * the fibre behind each other. Queues are modelled at hosts (kernel/intake.ts).
+ * Retransmission, blocks, holds, duplicates and host queues are in kernel/. Simplification: a link's capacity adds
+ * transmission time, but messages do not queue for the link.
  */
-import { purpose } from '../kernel/draws.ts';
-import type { Draws } from '../kernel/draws.ts';
+import { purpose } from '../kernel/random.ts';
+import type { KeyedRandom } from '../kernel/random.ts';
 import type { Leg } from '../kernel/ports.ts';
 import type { FibreCondition, Network } from '../kernel/spec.ts';
 import { deathOn } from '../kernel/transit.ts';
@@ -22,9 +18,9 @@ import type { DeathRecord, Transit } from '../kernel/transit.ts';
 import { unboxed } from '../model.ts';
 import type { Micros } from '../model.ts';
 import { Conditions } from './conditions.ts';
-import { Latencies } from './latency.ts';
+import { LinkLatencies } from './latency.ts';
 import type { PathSpec } from './latency.ts';
-import { PlainWay } from './plain-way.ts';
+import { FastPath } from './fast-path.ts';
 import { routingTable } from './routing.ts';
 import type { FibreSpec, RoutingTable } from './routing.ts';
 
@@ -32,13 +28,13 @@ export interface NetworkSpec {
   readonly sites: number;
   readonly fibres: readonly FibreSpec[];
   readonly paths?: readonly PathSpec[];
-  /** How long routing tables take to learn of a cut or a repair. */
+  /** How long routing tables take to learn of a cut or heal. */
   readonly detectionDelay: Micros;
-  /** Size of a message; needed where a fibre has a capacity. */
+  /** Returns a message's size. Needed only if a link has a capacity. */
   readonly bytes?: (transit: Transit) => number;
 }
 
-/** Between two replicas at one site. */
+/** Delay between two replicas at the same site. */
 const LOCAL: Micros = 50;
 const WHOLE = -1;
 const LOSS = purpose('loss');
@@ -46,36 +42,36 @@ const DUPLICATE = purpose('duplicate');
 
 const NOWHERE: readonly Leg[] = [];
 
-type Way = readonly Pick<Leg, 'fibre' | 'forward'>[];
+type LinkPath = readonly Pick<Leg, 'fibre' | 'forward'>[];
 type Flying = readonly (Transit | undefined)[];
 
 export class FibreNetwork implements Network {
   private readonly spec: NetworkSpec;
-  /** The tables of the whole network; what is followed where the current tables know no way. */
+  /** The routing table with no links cut. Used when the current table has no route. */
   private readonly intact: RoutingTable;
-  private readonly latencies: Latencies;
+  private readonly latencies: LinkLatencies;
   private position: Int16Array;
   private changedAt: Float64Array;
-  /** What the routing tables take for cut. */
+  /** By link: 1 if the routing tables consider it cut. */
   private known: Uint8Array;
   private table: RoutingTable;
-  /** Those looked up in `table` so far, in its order; clones share both until the tables change. */
-  private ways: (Way | undefined)[];
-  /** The same since a fibre last changed; null: something may happen on that one. */
-  private plainWays: (PlainWay | null | undefined)[];
+  /** Cache of paths from `table`, indexed like it. Clones share both until the table changes. */
+  private pathCache: (LinkPath | undefined)[];
+  /** Cache of fault-free paths, cleared when a link changes. Null if a path needs full planning. */
+  private fastPaths: (FastPath | null | undefined)[];
   private readonly conditions: Conditions;
-  /** Whether any fibre makes two of a message. */
-  private readonly doubles: boolean;
+  /** True if any link duplicates messages. */
+  private readonly hasDuplication: boolean;
 
   constructor(spec: NetworkSpec, original?: FibreNetwork) {
     this.spec = spec;
     this.intact = original?.intact ?? routingTable(spec.sites, spec.fibres, () => false);
     this.latencies =
-      original?.latencies ?? new Latencies(spec.sites, spec.fibres, spec.paths ?? []);
+      original?.latencies ?? new LinkLatencies(spec.sites, spec.fibres, spec.paths ?? []);
     this.table = original?.table ?? this.intact;
-    this.ways = original?.ways ?? new Array<Way>(this.table.length);
-    this.plainWays = original?.plainWays ?? new Array<PlainWay>(this.table.length);
-    this.doubles = spec.fibres.some(({ duplication }) => duplication);
+    this.pathCache = original?.pathCache ?? new Array<LinkPath>(this.table.length);
+    this.fastPaths = original?.fastPaths ?? new Array<FastPath>(this.table.length);
+    this.hasDuplication = spec.fibres.some(({ duplication }) => duplication);
     this.position = original?.position.slice() ?? new Int16Array(spec.fibres.length).fill(WHOLE);
     this.changedAt = original?.changedAt.slice() ?? new Float64Array(spec.fibres.length);
     this.known = original?.known.slice() ?? new Uint8Array(spec.fibres.length);
@@ -94,41 +90,41 @@ export class FibreNetwork implements Network {
     return new FibreNetwork(this.spec, this);
   }
 
-  send(now: Micros, transit: Transit, draws: Draws): void {
+  send(now: Micros, transit: Transit, draws: KeyedRandom): void {
     const { fromSite, toSite, resent } = transit;
     const place = toSite * this.spec.sites + fromSite;
-    let way = this.plainWays[place];
-    if (way === undefined) way = this.plainWays[place] = this.plainWay(fromSite, toSite, draws);
-    if (way === null || resent !== null) return this.plan(now, transit, draws);
-    transit.course = way;
-    transit.dueAt = now + (way.duration(transit) || LOCAL);
+    let path = this.fastPaths[place];
+    if (path === undefined) path = this.fastPaths[place] = this.fastPath(fromSite, toSite, draws);
+    if (path === null || resent !== null) return this.plan(now, transit, draws);
+    transit.course = path;
+    transit.dueAt = now + (path.duration(transit) || LOCAL);
   }
 
-  private plainWay(from: number, to: number, draws: Draws): PlainWay | null {
-    const hops = this.wayOf(from, to).map(({ fibre, forward }) => {
+  private fastPath(from: number, to: number, draws: KeyedRandom): FastPath | null {
+    const hops = this.pathBetween(from, to).map(({ fibre, forward }) => {
       const isPlain = this.position[fibre] === WHOLE && this.conditions.isPlain(fibre);
       const isOpen = isPlain && this.spec.fibres[fibre]!.capacity === undefined;
       return isOpen ? this.latencies.hop(fibre, forward, draws) : null;
     });
-    return hops.every((hop) => hop !== null) && !draws.isRecorded ? new PlainWay(hops) : null;
+    return hops.every((hop) => hop !== null) && !draws.isRecorded ? new FastPath(hops) : null;
   }
 
-  /** A fibre or the tables have changed. */
-  private forgetPlainWays(): void {
-    this.plainWays = new Array<PlainWay>(this.table.length);
+  /** Call when a link or the routing table changes. */
+  private clearFastPaths(): void {
+    this.fastPaths = new Array<FastPath>(this.table.length);
   }
 
-  /** Leg by leg, with all that a message may meet. */
-  private plan(now: Micros, transit: Transit, draws: Draws): void {
+  /** Plans the route leg by leg, including any loss or cut on the way. */
+  private plan(now: Micros, transit: Transit, draws: KeyedRandom): void {
     const at = now + transit.accessBefore;
     const access = at > now ? [{ fibre: -1, forward: true, enter: now, exit: at }] : NOWHERE;
-    this.lead(transit, access, transit.fromSite, at, draws);
+    this.completeRoute(transit, access, transit.fromSite, at, draws);
     if (transit.route.length === 0) transit.dueAt = now + LOCAL;
-    this.foresee(transit, now, draws);
+    this.predictDrop(transit, now, draws);
   }
 
-  duplicates(transit: Transit, draws: Draws): boolean {
-    if (!this.doubles) return false;
+  duplicates(transit: Transit, draws: KeyedRandom): boolean {
+    if (!this.hasDuplication) return false;
     const { route, from, to, classIndex, cause, index } = transit;
     const fibre = route.length > 0 ? route[0]!.fibre : -1;
     const share = fibre < 0 ? 0 : (this.spec.fibres[fibre]!.duplication ?? 0);
@@ -136,30 +132,30 @@ export class FibreNetwork implements Network {
     return draws.uniform(DUPLICATE, fibre, from, to, classIndex, cause, index) < share;
   }
 
-  cut(now: Micros, fibre: number, where: number, flying: Flying, draws: Draws): boolean {
+  cut(now: Micros, fibre: number, where: number, flying: Flying, draws: KeyedRandom): boolean {
     if (this.position[fibre] !== WHOLE) return false;
     this.position[fibre] = where;
     this.changedAt[fibre] = now;
-    this.forgetPlainWays();
-    // Cuts are rare and flights few: looking at all of them is cheaper than an index kept per message.
+    this.clearFastPaths();
+    // Cuts are rare and few messages are in flight, so a scan is cheaper than maintaining an index.
     for (const transit of flying) {
       if (transit?.fate !== 'flying') continue;
       const leg = transit.route.find((each) => each.fibre === fibre && now < each.exit);
       if (!leg) continue;
       if (leg.enter <= now) transit.doom = deathOn(leg, now, 'cut');
-      else this.foresee(transit, now, draws);
+      else this.predictDrop(transit, now, draws);
     }
     return true;
   }
 
-  heal(now: Micros, fibre: number, flying: Flying, draws: Draws): boolean {
+  heal(now: Micros, fibre: number, flying: Flying, draws: KeyedRandom): boolean {
     if (this.position[fibre] === WHOLE) return false;
     this.position[fibre] = WHOLE;
     this.changedAt[fibre] = now;
-    this.forgetPlainWays();
+    this.clearFastPaths();
     for (const transit of flying) {
       if (transit?.fate === 'flying' && transit.doom?.fibre === fibre) {
-        this.foresee(transit, now, draws);
+        this.predictDrop(transit, now, draws);
       }
     }
     return true;
@@ -171,13 +167,13 @@ export class FibreNetwork implements Network {
     what: 'loss' | 'extra',
     value: number,
     flying: Flying,
-    draws: Draws,
+    draws: KeyedRandom,
   ): void {
     this.conditions.set(now, fibre, what, value);
     this.retime(now, fibre, flying, draws);
   }
 
-  storm(now: Micros, fibre: number, until: Micros, flying: Flying, draws: Draws): void {
+  storm(now: Micros, fibre: number, until: Micros, flying: Flying, draws: KeyedRandom): void {
     this.conditions.storm(now, fibre, until);
     this.retime(now, fibre, flying, draws);
   }
@@ -186,11 +182,11 @@ export class FibreNetwork implements Network {
     return this.conditions.at(now, fibre);
   }
 
-  updateTables(now: Micros, flying: Flying, draws: Draws): void {
+  updateTables(now: Micros, flying: Flying, draws: KeyedRandom): void {
     let changed = false;
     this.position.forEach((where, fibre) => {
       const isCut = where === WHOLE ? 0 : 1;
-      // A change younger than the delay has not been noticed yet; one undone in time never is.
+      // Ignore changes more recent than `detectionDelay`; one undone within it is never noticed.
       if (this.known[fibre] === isCut || this.changedAt[fibre]! + this.spec.detectionDelay > now)
         return;
       this.known[fibre] = isCut;
@@ -202,15 +198,15 @@ export class FibreNetwork implements Network {
       this.spec.fibres,
       (fibre) => this.known[fibre] === 1,
     );
-    this.ways = new Array<Way>(this.table.length);
-    this.forgetPlainWays();
+    this.pathCache = new Array<LinkPath>(this.table.length);
+    this.clearFastPaths();
     for (const transit of flying) {
       if (transit?.fate === 'flying') this.replan(transit, now, draws);
     }
   }
 
-  /** A message that would enter a fibre the tables take for cut takes a new way from its next site. */
-  private replan(transit: Transit, now: Micros, draws: Draws): void {
+  /** Reroutes a message from its next site if its route uses a link now known to be cut. */
+  private replan(transit: Transit, now: Micros, draws: KeyedRandom): void {
     const { route } = transit;
     const next = route.findIndex((leg) => leg.fibre >= 0 && leg.enter >= now);
     if (next < 0) return;
@@ -218,25 +214,25 @@ export class FibreNetwork implements Network {
     if (transit.doom && transit.doom.at < enter) return;
     if (!route.some((leg, i) => i >= next && leg.fibre >= 0 && this.known[leg.fibre] === 1)) return;
     const { a, b } = this.spec.fibres[fibre]!;
-    this.lead(transit, route.slice(0, next), forward ? a : b, enter, draws);
-    this.foresee(transit, now, draws);
+    this.completeRoute(transit, route.slice(0, next), forward ? a : b, enter, draws);
+    this.predictDrop(transit, now, draws);
   }
 
-  /** Completes a route from a site, which the message reaches at `at`. */
-  private lead(
+  /** Appends the legs from site `from`, reached at time `at`, to the destination. */
+  private completeRoute(
     transit: Transit,
     before: readonly Leg[],
     from: number,
     at: Micros,
-    draws: Draws,
+    draws: KeyedRandom,
   ): void {
-    const way = this.wayOf(from, transit.toSite);
+    const path = this.pathBetween(from, transit.toSite);
     const { accessAfter } = transit;
-    const route = new Array<Leg>(before.length + way.length + (accessAfter > 0 ? 1 : 0));
+    const route = new Array<Leg>(before.length + path.length + (accessAfter > 0 ? 1 : 0));
     let legs = 0;
     let time = at;
     for (const leg of before) route[legs++] = leg;
-    for (const { fibre, forward } of way) {
+    for (const { fibre, forward } of path) {
       const enter = time;
       time += this.crossing(fibre, forward, enter, transit, draws);
       route[legs++] = { fibre, forward, enter, exit: time };
@@ -249,27 +245,27 @@ export class FibreNetwork implements Network {
     transit.dueAt = time;
   }
 
-  /** The fibres from one site to another, by the tables as they are. */
-  private wayOf(from: number, to: number): Way {
+  /** The links from one site to another under the current routing table. */
+  private pathBetween(from: number, to: number): LinkPath {
     const row = to * this.spec.sites;
-    const known = this.ways[row + from];
+    const known = this.pathCache[row + from];
     if (known) return known;
-    // Without a way the message still goes where people expect it to go, and dies at the cut.
+    // If there is no route, use the normal one, so that the message visibly dies at the cut.
     const table = this.table[row + from]! >= 0 ? this.table : this.intact;
-    const way = [];
+    const path = [];
     for (let site = from; site !== to;) {
       const fibre = table[row + site]!;
       if (fibre < 0) throw new Error(`sites ${site} and ${to} are not joined`);
       const { a, b } = this.spec.fibres[fibre]!;
-      way.push({ fibre, forward: site === a });
+      path.push({ fibre, forward: site === a });
       site = site === a ? b : a;
     }
-    return (this.ways[row + from] = way);
+    return (this.pathCache[row + from] = path);
   }
 
-  /** Messages that have yet to enter a fibre which has changed keep their way, at other times. */
-  private retime(now: Micros, fibre: number, flying: Flying, draws: Draws): void {
-    this.forgetPlainWays();
+  /** Recomputes the times of messages that have yet to enter a changed link, keeping their routes. */
+  private retime(now: Micros, fibre: number, flying: Flying, draws: KeyedRandom): void {
+    this.clearFastPaths();
     for (const transit of flying) {
       if (transit?.fate !== 'flying') continue;
       const first = transit.route.findIndex((leg) => leg.fibre === fibre && leg.enter >= now);
@@ -284,7 +280,7 @@ export class FibreNetwork implements Network {
         return { ...leg, enter, exit: time };
       });
       transit.dueAt = time;
-      this.foresee(transit, now, draws);
+      this.predictDrop(transit, now, draws);
     }
   }
 
@@ -293,7 +289,7 @@ export class FibreNetwork implements Network {
     forward: boolean,
     enter: Micros,
     transit: Transit,
-    draws: Draws,
+    draws: KeyedRandom,
   ): Micros {
     const usual = this.latencies.crossing(fibre, forward, transit, draws);
     const { capacity } = this.spec.fibres[fibre]!;
@@ -302,18 +298,18 @@ export class FibreNetwork implements Network {
     return unboxed(this.conditions.crossing(fibre, enter, usual, onTheWire));
   }
 
-  /** How the message will end if nothing changes: the first loss or cut that it has yet to meet. */
-  private foresee(transit: Transit, now: Micros, draws: Draws): void {
+  /** Sets `doom` to the first loss or cut ahead of the message, if any. */
+  private predictDrop(transit: Transit, now: Micros, draws: KeyedRandom): void {
     transit.doom = null;
     for (const leg of transit.route) {
       if (leg.fibre < 0 || leg.exit < now) continue;
       if (this.position[leg.fibre] === WHOLE && this.conditions.isPlain(leg.fibre)) continue;
-      transit.doom = this.doomOn(leg, transit, now, draws);
+      transit.doom = this.dropOn(leg, transit, now, draws);
       if (transit.doom) return;
     }
   }
 
-  private doomOn(leg: Leg, transit: Transit, now: Micros, draws: Draws): DeathRecord | null {
+  private dropOn(leg: Leg, transit: Transit, now: Micros, draws: KeyedRandom): DeathRecord | null {
     const { fibre, forward, enter, exit } = leg;
     if (this.conditions.flaps(fibre, enter, draws)) return deathOn(leg, enter, 'loss');
     const loss = this.conditions.loss(fibre, enter);
@@ -321,7 +317,7 @@ export class FibreNetwork implements Network {
     let lostAt = Infinity;
     if (loss > 0) {
       const drawn = lossDraw(draws, fibre, transit);
-      // Given a loss, drawn / loss is uniform: how far it gets.
+      // Given a loss, drawn / loss is uniform, so reuse it for the position along the link.
       if (drawn < loss) lostAt = enter + Math.floor((drawn / loss) * length);
     }
     const where = this.position[fibre]!;
@@ -334,8 +330,8 @@ export class FibreNetwork implements Network {
   }
 }
 
-/** Weather of a message on a fibre, keyed by what caused it. */
-function lossDraw(draws: Draws, fibre: number, transit: Transit): number {
+/** The random number that decides a message's loss on a link, keyed by the message's cause. */
+function lossDraw(draws: KeyedRandom, fibre: number, transit: Transit): number {
   const { from, to, classIndex, cause, weather } = transit;
   return draws.uniform(LOSS, fibre, from, to, classIndex, cause, weather);
 }

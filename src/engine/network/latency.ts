@@ -1,23 +1,20 @@
-/**
- * How long a message takes along a fibre on a usual day: by direction, by class of message, by the pair of
- * sites it travels between, and more where the fibre joins two regions.
- */
+/** Link latency without faults. It varies by direction, message class and site pair, and is higher between regions. */
 import type { Delay } from '../kernel/delay.ts';
 import { expected, sample } from '../kernel/delay.ts';
-import { purpose } from '../kernel/draws.ts';
-import type { Draws } from '../kernel/draws.ts';
+import { purpose } from '../kernel/random.ts';
+import type { KeyedRandom } from '../kernel/random.ts';
 import type { Transit } from '../kernel/transit.ts';
 import type { MessageClass, Micros } from '../model.ts';
-import type { Hop } from './plain-way.ts';
+import type { FastPathHop } from './fast-path.ts';
 import { distances } from './routing.ts';
 import type { FibreSpec } from './routing.ts';
 
-/** A class of message; answers of these classes are told apart from what they answer. */
-export type LatencyClass =
+/** A message class, with separate entries for the replies of some classes. */
+export type LinkLatencyClass =
   MessageClass | 'vote-reply' | 'beat-reply' | 'repair-reply' | 'copy-reply';
-export type ClassDelays = Partial<Readonly<Record<LatencyClass, Delay>>>;
+export type ClassDelays = Partial<Readonly<Record<LinkLatencyClass, Delay>>>;
 
-/** The way from one site to another as a whole; takes the place of what its fibres take. */
+/** End-to-end latency between two sites. Overrides the latencies of the links on the route. */
 export interface PathSpec {
   readonly from: number;
   readonly to: number;
@@ -26,24 +23,24 @@ export interface PathSpec {
 }
 
 interface Path extends PathSpec {
-  /** Expected time of the shortest way over the fibres. */
+  /** Expected latency of the shortest route over the links. */
   readonly distance: number;
-  /** What its draws are keyed by in place of a fibre: below every index. */
+  /** Keys the path's random draws. Negative, so it cannot collide with a link index. */
   readonly entity: number;
 }
 
 const LATENCY = purpose('latency');
-/** Protocols name their answers so. */
+/** By convention, the kinds of reply messages end in -reply or -ack. */
 const ANSWERS = /-(?:reply|ack)$/;
 const COPY_ANSWERS: ReadonlySet<string> = new Set(['copy-ack', 'append-entries-reply']);
 
-function classOf({ messageClass, kind }: Transit): LatencyClass {
+function classOf({ messageClass, kind }: Transit): LinkLatencyClass {
   const tellsApart =
     messageClass === 'vote' || messageClass === 'beat' || messageClass === 'repair';
   return tellsApart && ANSWERS.test(kind) ? `${messageClass}-reply` : messageClass;
 }
 
-/** What the classes say of this message, if anything. */
+/** Returns the latency override for this message's class, if any. */
 function delayOf(classes: ClassDelays | undefined, transit: Transit): Delay | undefined {
   if (!classes) return undefined;
   const own = classes['copy-reply'];
@@ -51,7 +48,7 @@ function delayOf(classes: ClassDelays | undefined, transit: Transit): Delay | un
   return classes[classOf(transit)];
 }
 
-export class Latencies {
+export class LinkLatencies {
   private readonly fibres: readonly FibreSpec[];
   private readonly sites: number;
   private readonly paths: ReadonlyMap<number, Path>;
@@ -69,16 +66,16 @@ export class Latencies {
     );
   }
 
-  /** A fibre that all messages cross by the same delay, whoever sends what; else null. */
-  hop(fibre: number, forward: boolean, draws: Draws): Hop | null {
+  /** Returns the link as a fast-path hop, or null if its delay depends on message class or site pair. */
+  hop(fibre: number, forward: boolean, draws: KeyedRandom): FastPathHop | null {
     const { latency, reverse, classes, remote = 0 } = this.fibres[fibre]!;
     if (classes || this.paths.size > 0) return null;
     const delay = forward ? latency : (reverse ?? latency);
     return { fibre, forward, delay, remote, prefix: draws.prefix(LATENCY, fibre) };
   }
 
-  /** One crossing, at least a microsecond. Its weather is keyed by what caused it. */
-  crossing(fibre: number, forward: boolean, transit: Transit, draws: Draws): Micros {
+  /** Samples the time to cross one link (at least 1 µs). The draw is keyed by the message's cause. */
+  crossing(fibre: number, forward: boolean, transit: Transit, draws: KeyedRandom): Micros {
     const spec = this.fibres[fibre]!;
     const remote = spec.remote ?? 0;
     const path =
@@ -98,7 +95,7 @@ export class Latencies {
 
 const costOf = ({ latency }: FibreSpec): number => Math.max(1, expected(latency));
 
-function draw(draws: Draws, entity: number, transit: Transit): number {
+function draw(draws: KeyedRandom, entity: number, transit: Transit): number {
   const { from, to, classIndex, cause, weather } = transit;
   return draws.uniform(LATENCY, entity, from, to, classIndex, cause, weather);
 }

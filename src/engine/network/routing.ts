@@ -1,32 +1,29 @@
-/**
- * Routing tables: from every site the next fibre of the shortest way to every other, by expected
- * latency. Equal ways: the lower fibre index, so that every run agrees.
- */
+/** Shortest-path routing tables by expected latency. Ties go to the lower link index, for determinism. */
 import { expected } from '../kernel/delay.ts';
 import type { Delay } from '../kernel/delay.ts';
 import type { Micros } from '../model.ts';
 import type { ClassDelays } from './latency.ts';
 
 export interface FibreSpec {
-  /** Site indices of its ends. */
+  /** Site indices of the link's two ends. */
   readonly a: number;
   readonly b: number;
   readonly latency: Delay;
-  /** From b to a, where that way takes another time; routes are chosen by `latency` alone. */
+  /** Latency from `b` to `a`, if different. Routing uses only `latency`. */
   readonly reverse?: Delay;
-  /** In place of `latency` and `reverse`, by class of message. */
+  /** Overrides `latency` and `reverse` by message class. */
   readonly classes?: ClassDelays;
-  /** Added to every crossing, as it joins two regions. */
+  /** Extra delay for a link between regions. */
   readonly remote?: Micros;
-  /** Probability that a message entering it is lost. */
+  /** Probability that a message entering the link is lost. */
   readonly loss: number;
-  /** Probability that a message between two replicas which takes it first arrives twice. */
+  /** Probability that a replica-to-replica message is duplicated if this is its first link. */
   readonly duplication?: number;
-  /** Bytes a second; absent = a message of any size is on it at once. */
+  /** Bytes per second. Absent means unlimited. */
   readonly capacity?: number;
 }
 
-/** Next fibre from `site` towards `destination` at [destination * sites + site]; -1 = no way. */
+/** The next link from `site` to `destination`, at [destination * sites + site]; -1 if there is no route. */
 export type RoutingTable = Int16Array;
 
 export function routingTable(
@@ -58,7 +55,7 @@ export function routingTable(
   return table;
 }
 
-/** Bellman and Ford: a stage has a handful of sites, and tables change only after cuts. */
+/** Bellman-Ford, which is fast enough: topologies are small and tables change only after cuts. */
 export function distances(
   sites: number,
   open: readonly { readonly a: number; readonly b: number; readonly cost: number }[],

@@ -1,4 +1,4 @@
-/** All protocols, each one record in its folder. A page that begins with Raft alone has none of this. */
+/** The registry of all protocols. A Raft-only page does not load this module. */
 import type * as v from 'valibot';
 import { dynamo } from './dynamo/record.ts';
 import { raft } from './raft/record.ts';
@@ -6,7 +6,7 @@ import { raft } from './raft/record.ts';
 export const PROTOCOLS = { raft, dynamo };
 
 type Protocols = typeof PROTOCOLS;
-/** What a scenario may set of each, under its name. */
+/** A service's protocol-specific settings, by protocol name. */
 export type ProtocolSettings = {
   [Name in keyof Protocols]?: v.InferOutput<Protocols[Name]['settings']>;
 };

@@ -1,12 +1,9 @@
-/**
- * The modes that a service can be given, and what each stands for. Apart from the records, so that the page
- * has them early.
- */
+/** The preset of each mode. Separate from the protocol records, so that the page can load it early. */
 import { DYNAMO_MODES } from './dynamo/modes.ts';
 import { RAFT_MODES } from './raft/modes.ts';
-import type { Rule } from './record.ts';
+import type { ModePreset } from './record.ts';
 
-export const RULES = { ...RAFT_MODES, ...DYNAMO_MODES } satisfies Record<string, Rule>;
-export type Mode = keyof typeof RULES;
-/** In the order in which they stand everywhere. Links name them by position: only ever append. */
-export const MODES = Object.keys(RULES) as readonly Mode[];
+export const MODE_PRESETS = { ...RAFT_MODES, ...DYNAMO_MODES } satisfies Record<string, ModePreset>;
+export type Mode = keyof typeof MODE_PRESETS;
+/** All modes in display order. Append only: share links refer to modes by position. */
+export const MODES = Object.keys(MODE_PRESETS) as readonly Mode[];

@@ -1,16 +1,15 @@
 /**
- * A protocol as the rest of the engine knows it: one record, in the folder of its protocol. Nobody outside
- * knows a protocol by its name, or concludes from a mode what it can do. A record is given a service with
- * every name resolved to a replica, never a scenario.
+ * `ProtocolRecord`, the interface between a protocol and the rest of the engine. Code outside a protocol's folder
+ * never checks its name or mode. A record receives a resolved service, never a scenario.
  */
 import type * as v from 'valibot';
-import type { KindOf } from '../data/record.ts';
-import type { Refused } from '../format/checks.ts';
-import type { Level } from '../format/level.ts';
+import type { KindOf } from '../datatypes/record.ts';
+import type { ValidationFailure } from '../validation/checks.ts';
+import type { ConsistencyLevelName } from '../validation/level.ts';
 import type { ReplicaView } from '../kernel/ports.ts';
 import type { Successor } from '../kernel/spec.ts';
 import type {
-  Answering,
+  ProtocolInfo,
   ClientId,
   HeldVersion,
   Key,
@@ -21,139 +20,146 @@ import type {
   ReplicaId,
 } from '../model.ts';
 
-/** Of how many copies answers wait, and what else of that a mode decides; a protocol may ignore it. */
+/** Consistency levels and related options of a mode. A protocol may ignore them. */
 export interface Levels {
-  readonly read: Level | number;
-  readonly write: Level | number;
+  readonly read: ConsistencyLevelName | number;
+  readonly write: ConsistencyLevelName | number;
   readonly quorum: 'strict' | 'sloppy';
   readonly readRepair: 'off' | 'async' | 'blocking';
 }
 
-/** What a mode stands for. Modes are listed in modes.ts. */
-export interface Rule extends Levels, Pick<Answering, 'agreesBy'> {
+/** The protocol and levels that a mode selects. Modes are listed in modes.ts. */
+export interface ModePreset extends Levels, Pick<ProtocolInfo, 'agreesBy'> {
   readonly protocol: string;
   /**
-   * Whether it is a matter of numbers, of how many copies an answer waits: none, those that the mode stands
-   * for, or those that people choose, which then belong to this mode and to no other.
+   * Whether the mode has quorum sizes: `none`, `fixed` by the mode, or `chosen` by the user. Chosen sizes apply to
+   * this mode only.
    */
   readonly numbers: 'none' | 'fixed' | 'chosen';
 }
 
-/** The service that a protocol is to run. */
-export interface Ground<Written extends object = object> extends Levels {
-  /** Ids of its hosts, by replica: settings may name them. */
+/** A resolved service, from which a protocol builds its replicas. */
+export interface ProtocolSetup<Settings extends object = object> extends Levels {
+  /** Host ids by replica, so that settings can refer to hosts. */
   readonly hosts: readonly string[];
-  /** Its keys, each with the number that it begins with. */
+  /** The service's keys and their initial values. */
   readonly initial: Readonly<Record<Key, number>>;
   readonly kindOf: KindOf;
-  /** What the scenario sets of this protocol, under its name. */
-  readonly settings: Written;
-  /** By replica, the region of its site; '' is the default one. */
+  /** The scenario's settings for this protocol. */
+  readonly settings: Settings;
+  /** The region of each replica's site; '' is the default region. */
   regions(): readonly string[];
-  /** Replicas on hosts that some client asks. */
+  /** The replicas on hosts that clients send requests to. */
   asked(): readonly ReplicaId[];
-  /** How long a client waits for an answer; Infinity for a caller that is no client of the scenario. */
+  /** How long a client waits for a reply; Infinity if the caller is not a scenario client. */
   readonly deadlineOf: (client: ClientId) => Micros;
-  /** One number in [0, 1) a run and service, by what it is drawn for; 0 where nothing runs. */
+  /** A random number in [0, 1), fixed per run, service and purpose. 0 outside a run. */
   draw(what: string): number;
 }
 
-export interface Built {
+export interface BuiltProtocol {
   readonly protocol: Protocol<ProtocolTypes>;
-  /** By replica. */
+  /** Each replica's configuration. */
   readonly configs: readonly object[];
-  /** How long what is acknowledged may wait for the disk; 0 = it is there before. */
+  /** How long an acknowledged write may stay unsynced; 0 if it is synced first. */
   readonly syncInterval: Micros;
 }
 
-/** What somebody can do for a client who asks there. An update needs both: it reads, decides, and writes. */
-export interface Powers {
+/** Whether a replica can serve reads and writes. An update needs both. */
+export interface ReadWriteAbility {
   readonly read: boolean;
   readonly write: boolean;
 }
 
-/** What the inspector may see of a replica: plain data, bounded. */
-export interface Inside {
+/** The inspector's view of a replica, as plain data of bounded size. */
+export interface ReplicaInspection {
   readonly protocol: string;
-  /** Operations that are named in it. */
+  /** Ids of the operations that this view mentions. */
   readonly operations: readonly OperationId[];
 }
 
-/** Where a default of ours differs from that of the system it stands for. */
-export interface Original {
+/** A default in which this simulator differs from the real system that it models. */
+export interface UpstreamDefault {
   readonly id: string;
-  /** The modes that it is about. */
+  /** The modes that the difference affects. */
   readonly modes: readonly string[];
-  /** Whose default it is. */
+  /** The real system, such as etcd or Cassandra. */
   readonly whose: string;
-  /** Who looks better with ours than with the original's: this mode, the others, or nobody. */
+  /** Which modes the simulator's default favours: these modes, the others, or none. */
   readonly flatters: 'this' | 'others' | 'nobody';
-  /** Null: told only, no setting makes it so. */
-  readonly sets: OriginalFields | ((ground: Ground) => OriginalFields) | null;
+  /** The settings that reproduce the real default. Null if no setting can, so it is only documented. */
+  readonly sets: UpstreamFields | ((setup: ProtocolSetup) => UpstreamFields) | null;
 }
 
-/** Fields of a service; `own`: those under the protocol's name. */
-export interface OriginalFields extends Partial<Pick<Levels, 'read' | 'write'>> {
+/** Service settings to apply. `own` holds the protocol-specific ones. */
+export interface UpstreamFields extends Partial<Pick<Levels, 'read' | 'write'>> {
   readonly own?: object;
 }
 
-/** What a leader waits for from another service. */
-export interface Awaited {
-  /** Calls without an answer, each with the time at which it is asked again. */
+/** A leader's pending calls to another service, and that service's breaker state. */
+export interface AwaitedCalls {
+  /** Unanswered calls, each with the time of its next retry. */
   readonly calls: readonly { readonly call: OperationId; readonly nextAt: Micros }[];
   readonly breaker: 'closed' | 'open' | 'half-open';
 }
 
-/** What it takes to run a service from its beginning to its end. */
+/** The part of a protocol record needed to run a service without a mode switch. */
 export interface RunningRecord {
   readonly name: string;
-  readonly build: (ground: Ground) => Built;
-  readonly inside: (state: object) => Inside;
-  /** Who keeps a copy of this key. */
-  readonly keepers: (ground: Ground, key: Key) => readonly ReplicaId[];
-  /** Of whom a majority is counted for it while nobody is up who could tell. */
-  readonly deciders: (ground: Ground, key: Key) => readonly ReplicaId[];
-  /** What each of these could do if it heard none but them. Absent: those who decide can, and nobody else. */
-  readonly powers?: (ground: Ground, key: Key, joined: readonly ReplicaId[]) => readonly Powers[];
+  readonly build: (setup: ProtocolSetup) => BuiltProtocol;
+  readonly inside: (state: object) => ReplicaInspection;
+  /** The replicas that store this key. */
+  readonly keepers: (setup: ProtocolSetup, key: Key) => readonly ReplicaId[];
+  /** The replicas that count towards a majority for this key. Used when none is up to report it. */
+  readonly deciders: (setup: ProtocolSetup, key: Key) => readonly ReplicaId[];
+  /** What each of `joined` could serve if it reached only the others. If absent, only a majority can serve. */
+  readonly powers?: (
+    setup: ProtocolSetup,
+    key: Key,
+    joined: readonly ReplicaId[],
+  ) => readonly ReadWriteAbility[];
   /**
-   * How old an answer of this replica would say that it may be, its steady clock showing this; null: too old to
-   * be given. Undefined, and absent: answers say nothing of it.
+   * The staleness bound that this replica would state at monotonic time `steady`. Null if it would refuse as too
+   * stale; undefined if replies state no bound.
    */
-  readonly age?: (ground: Ground, state: object, steady: Micros) => Micros | null | undefined;
-  /** Under a log: whether a replica answers reads without asking anybody, so that they may be stale. */
-  readonly readsAlone?: (ground: Ground) => boolean;
-  /** What this replica waits for from a service, its steady clock showing this; null: it is not the one who calls. */
-  readonly awaited?: (state: object, service: string, steady: Micros) => Awaited | null;
-  /** Micros a second that a clock may gain or lose with all promises kept. Absent: no promise rests on clocks. */
-  readonly driftBound?: (ground: Ground) => number;
+  readonly age?: (setup: ProtocolSetup, state: object, steady: Micros) => Micros | null | undefined;
+  /** For log-based protocols: true if replicas serve reads locally, so they may be stale. */
+  readonly readsAlone?: (setup: ProtocolSetup) => boolean;
+  /** This replica's pending calls to `service` at monotonic time `steady`; null if it is not the caller. */
+  readonly awaited?: (state: object, service: string, steady: Micros) => AwaitedCalls | null;
+  /** The clock drift, in µs per second, up to which guarantees hold. Absent if none depends on clocks. */
+  readonly driftBound?: (setup: ProtocolSetup) => number;
 }
 
-/** The replicas of a service that is given this protocol in mid-run. */
+/** Builds the replicas of a service that switches to this protocol during a run. */
 export interface Entering {
-  /** For one that ran it before: its state stays, and so does its configuration if this is null. */
+  /** For a replica already running this protocol, which keeps its state. Null keeps its configuration too. */
   readonly again: Successor | null;
-  /** For one that comes from another protocol with these versions. */
+  /** For a replica that comes from another protocol with these versions. */
   readonly from: (replica: ReplicaId, versions: readonly HeldVersion[]) => Successor;
 }
 
-export interface ProtocolRecord<Written extends object = object> extends RunningRecord, Answering {
-  /** Those of modes.ts that it runs; the first stands for it. */
-  readonly modes: Readonly<Record<string, Rule>>;
-  /** What a scenario may set, and what of that contradicts the service, which is found under `path`. */
-  readonly settings: v.GenericSchema<unknown, Written>;
-  readonly check: (ground: Ground, path: string) => Refused | null;
-  readonly originals: readonly Original[];
-  /** Corrections of older engines, by the name in scenario/revisions.ts: whether this service meets them. */
-  readonly corrected?: Readonly<Record<string, (ground: Ground, duration: Micros) => boolean>>;
-  /** How often each replica sends something to each other. */
-  readonly heartbeat: (ground: Ground) => Micros;
-  /** After so long in fair weather, by their clocks, copies that still differ will stay so. */
-  readonly settles: (ground: Ground) => Micros;
-  /** What a replica leaves to the protocol that answers after it. */
-  readonly leave: (was: ReplicaView, ground: Ground) => readonly HeldVersion[];
-  readonly enter: (ground: Ground, at: Micros) => Entering;
+export interface ProtocolRecord<Settings extends object = object>
+  extends RunningRecord, ProtocolInfo {
+  /** The modes that this protocol implements. The first is its default. */
+  readonly modes: Readonly<Record<string, ModePreset>>;
+  /** Schema of the protocol's scenario settings. `check` validates them against the service at `path`. */
+  readonly settings: v.GenericSchema<unknown, Settings>;
+  readonly check: (setup: ProtocolSetup, path: string) => ValidationFailure | null;
+  readonly originals: readonly UpstreamDefault[];
+  /** By name in scenario/revisions.ts: whether that engine change affects this service. */
+  readonly corrected?: Readonly<
+    Record<string, (setup: ProtocolSetup, duration: Micros) => boolean>
+  >;
+  /** The heartbeat interval between replicas. */
+  readonly heartbeat: (setup: ProtocolSetup) => Micros;
+  /** Fault-free time, by the replicas' clocks, after which replicas that still differ will never converge. */
+  readonly settles: (setup: ProtocolSetup) => Micros;
+  /** The versions that a replica hands to the next protocol at a mode switch. */
+  readonly leave: (was: ReplicaView, setup: ProtocolSetup) => readonly HeldVersion[];
+  readonly enter: (setup: ProtocolSetup, at: Micros) => Entering;
 }
 
-/** Which replicas run on these hosts of a service, in their own order. */
+/** The ids of the replicas on `hosts`, in ascending order. `all` lists the service's hosts. */
 export const replicasOn = (all: readonly string[], hosts: readonly string[]): ReplicaId[] =>
   all.flatMap((host, replica) => (hosts.includes(host) ? [replica] : []));

@@ -1,9 +1,9 @@
 /** The cases behind a reading: operations or accounts, each with an amount, as plain data of bounded size. */
-import { fieldsOf } from '../data/record.ts';
+import { actionFieldsOf } from '../datatypes/record.ts';
 import type { OperationRecord } from '../history/history.ts';
-import { answered } from '../measure/availability.ts';
+import { isServed } from '../measure/availability.ts';
 import type { Key, Micros, Outcome } from '../model.ts';
-import { amountOf } from '../scenario/bill.ts';
+import { paymentAmountOf } from '../scenario/reconciliation.ts';
 import { moneyIn, openIn } from '../scenario/money.ts';
 import type { Simulation } from '../scenario/simulation.ts';
 import { evaluate, isOfOtherRun, measurementsIn } from './evaluate.ts';
@@ -52,8 +52,8 @@ interface Found extends Omit<Case, 'operations'> {
 }
 
 function paidBy(one: OperationRecord): number {
-  const payment = one.op.f === 'update' ? fieldsOf(one.op.change, 'pay-to') : null;
-  return payment ? Number(payment['amount']) : amountOf(one);
+  const payment = one.op.f === 'update' ? actionFieldsOf(one.op.change, 'pay-to') : null;
+  return payment ? Number(payment['amount']) : paymentAmountOf(one);
 }
 
 const ofOperation = (one: OperationRecord, kind: Found['kind'] = null): Found => ({
@@ -105,7 +105,7 @@ function find(reading: Reading, run: Simulation): Found[] {
       }));
     case 'availability':
       return operationsOf(run, measured)
-        .filter((one) => one.outcome !== null && !answered(one))
+        .filter((one) => one.outcome !== null && !isServed(one))
         .map((one) => ofOperation(one, 'unanswered'));
     case 'stored':
       return (

@@ -1,27 +1,27 @@
 /** Conditions over the values of readings, for lessons and systems alike. */
 
-/** What a reading comes to; null: there is nothing to read yet, or no answer was given. */
+/** A reading's value. Null means that there is no value yet, or the request got no reply. */
 export type ReadingValue = number | string | boolean | null;
 
 export type Values = Readonly<Record<string, ReadingValue>>;
 
-/** On the right a text that is no outcome of an operation names another reading. */
+/** A test on a reading. A right-hand string that is not an operation outcome names another reading. */
 export type Condition =
   | readonly [reading: string, is: 'is' | '>=' | '<=', to: ReadingValue]
   | readonly [reading: string, is: 'in', among: readonly ReadingValue[]];
 
 export const OUTCOMES: readonly string[] = ['ok', 'declined', 'failed', 'unknown'];
 
-/** Whether the right side of a condition names a reading. */
+/** True if a condition's right-hand side is the name of a reading rather than a literal. */
 export const isNamed = (value: unknown): value is string =>
   typeof value === 'string' && !OUTCOMES.includes(value);
 
-/** The readings that they need, each once. */
+/** The distinct reading names that the conditions use. */
 export const readingsIn = (conditions: readonly Condition[]): readonly string[] => [
   ...new Set(conditions.flatMap(([name, , to]) => (isNamed(to) ? [name, to] : [name]))),
 ];
 
-/** What is not a number is neither at least nor at most anything. */
+/** Evaluates a condition. `>=` and `<=` are false unless both sides are numbers. */
 export function isMet([name, is, to]: Condition, readings: Values): boolean {
   const value = readings[name] ?? null;
   if (is === 'in') return to.includes(value);

@@ -1,13 +1,13 @@
-/** Which payments are in a balance: its versions, followed back to the one that the run began with. */
+/** Finds the payments included in a balance by following its versions back to the initial one. */
 import type { OperationRecord } from '../history/history.ts';
 import { INITIAL, amountOf } from '../model.ts';
 import type { Value } from '../model.ts';
 import type { Simulation } from '../scenario/simulation.ts';
-import type { Looked } from '../scenario/types.ts';
+import type { ScenarioFocus } from '../scenario/types.ts';
 import { runningReplicas } from './replica-view.ts';
 import { operationsOf } from './select.ts';
 
-/** Steps of the search; each payment whose outcome is unknown is a fork in it. */
+/** Step limit of the search, which branches at each payment with an unknown outcome. */
 const MOST_STEPS = 20_000;
 
 export const paidBy = ({ op }: OperationRecord): number =>
@@ -17,8 +17,8 @@ const changeBy = (one: OperationRecord): number =>
   one.op.f === 'update' && one.op.change.kind === 'add' ? amountOf(one.op.change) : -paidBy(one);
 
 /**
- * Rupees of `client` that were taken on the way from `first` to `newest`. A confirmed payment says which
- * version it saw. An unconfirmed one does not, and is placed by its amount. Null: that leaves it open.
+ * Returns the rupees debited for `client` between the balances `first` and `newest`, or null if the history is
+ * ambiguous. An acknowledged payment names the version it read; an unacknowledged one is placed by its amount.
  */
 function takenFrom(
   client: number,
@@ -52,7 +52,10 @@ function takenFrom(
 }
 
 /** What the newest balance that a running replica holds has lost to the payments of a client. */
-export function debited(run: Simulation, { service, key, client }: Looked & { client: string }) {
+export function debited(
+  run: Simulation,
+  { service, key, client }: ScenarioFocus & { client: string },
+) {
   if (!Object.hasOwn(run.scenario.services, service)) return null;
   const first = run.begins(service, key);
   const newest = runningReplicas(run, service)

@@ -28,7 +28,7 @@ export const isObserved = (readings: readonly Reading[]): boolean =>
     .flatMap(measurementsIn)
     .some((one) => !isOfOtherRun(one) && OBSERVED.includes(one.measure));
 
-/** A simulation at time 0 with only the observers that these readings need. `end`: as in `Watching`. */
+/** A simulation at time 0 with only the observers that these readings need. `end`: as in `SimulationOptions`. */
 export function simulationFor(run: Run, readings: readonly Reading[], end?: Micros): Simulation {
   const measured = isObserved(readings);
   return createSimulation(run, { measured, chronicle: false, ...(end !== undefined && { end }) });

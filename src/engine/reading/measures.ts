@@ -1,14 +1,14 @@
 /** How each measure is taken from a simulation at its current moment. */
-import { KINDS } from '../data/index.ts';
+import { KINDS } from '../datatypes/index.ts';
 import { asOf } from '../history/as-of.ts';
 import type { OperationRecord } from '../history/history.ts';
-import { answered } from '../measure/availability.ts';
-import { quantile } from '../measure/latency.ts';
+import { isServed } from '../measure/availability.ts';
+import { nearestRankQuantile } from '../measure/latency.ts';
 import { stalenessOf } from '../measure/read-back.ts';
 import type { Micros } from '../model.ts';
-import { isRegisterAt } from '../scenario/acts.ts';
-import { amountOf, billOf, rupeesOf } from '../scenario/bill.ts';
-import { agreed, booksIn } from '../scenario/books.ts';
+import { isRegisterAt } from '../scenario/key-operations.ts';
+import { paymentAmountOf, reconcile, rupeesOf } from '../scenario/reconciliation.ts';
+import { convergedContent, booksIn } from '../scenario/balances.ts';
 import { invariantsOf } from '../scenario/invariants-of.ts';
 import { kindsAmong } from '../scenario/kinds.ts';
 import { moneyIn, openIn } from '../scenario/money.ts';
@@ -82,7 +82,11 @@ export function storedAt(run: Simulation, filter: ReplicaFilter) {
       protocol.versions(state!).filter((version) => version.key === key),
     );
     const kind = kindsOf(run.scenario.services[service]!)(key);
-    return { service, key, value: agreed(versions, kind, run.begins(service, key)).data ?? 0 };
+    return {
+      service,
+      key,
+      value: convergedContent(versions, kind, run.begins(service, key)).data ?? 0,
+    };
   });
 }
 
@@ -102,7 +106,7 @@ export function discrepancies(
   run: Simulation,
   { kind, above = -Infinity, ...keys }: DiscrepancyFilter,
 ) {
-  const found = billOf(run, accounts(run, keys)).conflicts.filter(
+  const found = reconcile(run, accounts(run, keys)).conflicts.filter(
     (one) => (!kind || one.kind === CONFLICTS[kind]) && one.rupees > above,
   );
   return { found, operations: found.flatMap(({ payments }) => payments.map(({ id }) => id)) };
@@ -126,15 +130,15 @@ export const MEASURES: {
 } = {
   requests: (run, filter) => counted(finished(run, filter)),
   ok: (run, filter) => counted(finished(run, filter).filter(({ outcome }) => outcome === 'ok')),
-  unanswered: (run, filter) => counted(finished(run, filter).filter((one) => !answered(one))),
+  unanswered: (run, filter) => counted(finished(run, filter).filter((one) => !isServed(one))),
   availability(run, filter) {
     const all = finished(run, filter);
-    const yes = all.filter(answered);
+    const yes = all.filter(isServed);
     return result(all.length === 0 ? null : yes.length / all.length, yes);
   },
   amount(run, filter) {
-    const payments = finished(run, filter).filter((one) => amountOf(one) !== 0);
-    return result(sum(payments.map(amountOf)), payments);
+    const payments = finished(run, filter).filter((one) => paymentAmountOf(one) !== 0);
+    return result(sum(payments.map(paymentAmountOf)), payments);
   },
   keys(run, filter) {
     const all = operationsOf(run, filter);
@@ -142,7 +146,10 @@ export const MEASURES: {
   },
   latency(run, filter) {
     const ok = finished(run, filter).filter(({ outcome }) => outcome === 'ok');
-    const time = quantile(Float64Array.from(ok, latencyOf).sort(), filter.percentile / 100);
+    const time = nearestRankQuantile(
+      Float64Array.from(ok, latencyOf).sort(),
+      filter.percentile / 100,
+    );
     return longest(
       ok.filter((one) => latencyOf(one) === time),
       latencyOf,
@@ -295,7 +302,7 @@ export const MEASURES: {
     const { found, operations } = discrepancies(run, filter);
     return { value: rupeesOf(found), operations };
   },
-  covered: (run, filter) => result(billOf(run, accounts(run, filter)).covered),
+  covered: (run, filter) => result(reconcile(run, accounts(run, filter)).covered),
   postingDelay(run, filter) {
     const { found, operations } = discrepancies(run, { ...filter, kind: 'late' });
     const delays = found.map(({ paidAt, payments }) => (paidAt! - payments[0]!.at) / 1000);

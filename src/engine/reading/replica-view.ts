@@ -2,7 +2,7 @@
 import type { Value } from '../model.ts';
 import { sidesOf } from '../scenario/sides.ts';
 import type { Simulation } from '../scenario/simulation.ts';
-import type { Looked } from '../scenario/types.ts';
+import type { ScenarioFocus } from '../scenario/types.ts';
 
 /** Each with the id of its host. */
 export function runningReplicas({ scenario: { services }, replicas }: Simulation, service: string) {
@@ -13,7 +13,11 @@ export function runningReplicas({ scenario: { services }, replicas }: Simulation
 }
 
 /** What the sign of a host shows. A board that would not answer shows nothing. */
-export function displayedAt(run: Simulation, { service, key }: Looked, host: string): Value | null {
+export function displayedAt(
+  run: Simulation,
+  { service, key }: ScenarioFocus,
+  host: string,
+): Value | null {
   const slot = runningReplicas(run, service).find((one) => one.host === host)?.replica.slot;
   if (slot === undefined) return null;
   const isBoard = run.scenario.services[service]!.keys?.[key]?.kind === 'board';

@@ -1,11 +1,20 @@
 /** The shape of a reading in a file, and whether what it names exists. */
 import * as v from 'valibot';
-import { unknown } from '../format/checks.ts';
-import type { Refused } from '../format/checks.ts';
-import { id, integer, key, list, micros, number, text, word } from '../format/fields.ts';
-import type { Entries } from '../format/fields.ts';
-import { LIMITS } from '../format/limits.ts';
-import { isFields } from '../format/spelling.ts';
+import { unknown } from '../validation/checks.ts';
+import type { ValidationFailure } from '../validation/checks.ts';
+import {
+  id,
+  integer,
+  key,
+  listSchema,
+  micros,
+  number,
+  shortTextSchema,
+  word,
+} from '../validation/fields.ts';
+import type { Entries } from '../validation/fields.ts';
+import { LIMITS } from '../validation/limits.ts';
+import { isFields } from '../validation/spelling.ts';
 import type { Why } from '../model.ts';
 import { mode } from '../scenario/schema.ts';
 import type { Scenario } from '../scenario/types.ts';
@@ -40,7 +49,9 @@ const time = micros(0, LIMITS.duration);
 const moment = v.union([v.picklist(['partition', 'heal', 'crash']), time], 'time');
 const amount = integer(-LIMITS.money, LIMITS.money);
 export const names = optional(
-  v.lazy((data) => (Array.isArray(data) ? list(text, LIMITS.clients, 1) : text)),
+  v.lazy((data) =>
+    Array.isArray(data) ? listSchema(shortTextSchema, LIMITS.clients, 1) : shortTextSchema,
+  ),
 );
 
 const keys = { service: names, key: names };
@@ -61,7 +72,7 @@ const filter = {
   within: optional(time),
   above: optional(amount),
   stage: names,
-  calls: optional(list(word, LIMITS.settings, 1)),
+  calls: optional(listSchema(word, LIMITS.settings, 1)),
   offline: optional(v.boolean()),
   minority: optional(v.boolean()),
 };
@@ -87,8 +98,8 @@ const TAKES: { readonly [M in Measure]: Entries<Parameters[M]> } = {
   siblings: replicas,
   replicas: {
     ...replicas,
-    holding: optional(v.union([amount, list(text, LIMITS.keys)])),
-    containing: optional(list(text, LIMITS.keys, 1)),
+    holding: optional(v.union([amount, listSchema(shortTextSchema, LIMITS.keys)])),
+    containing: optional(listSchema(shortTextSchema, LIMITS.keys, 1)),
   },
   lostMerges: { service: word },
   largestSide: { service: word },
@@ -165,7 +176,7 @@ export function checkNames(
   fields: Reading | object,
   ids: ReturnType<typeof idsIn>,
   path: string,
-): Refused | null {
+): ValidationFailure | null {
   for (const [field, value] of Object.entries(fields)) {
     const known = ids.get(field);
     for (const [index, item] of [value as string].flat().entries()) {

@@ -1,9 +1,8 @@
 /** What a filter selects: operations of the history, or replicas of keys. */
-import { paymentsOf } from '../data/flow/record.ts';
-import { fieldsOf } from '../data/record.ts';
+import { actionFieldsOf } from '../datatypes/record.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { Micros } from '../model.ts';
-import { amountOf } from '../scenario/bill.ts';
+import { paymentAmountOf, wasOffline } from '../scenario/reconciliation.ts';
 import { paymentsIn } from '../scenario/money.ts';
 import type { Simulation } from '../scenario/simulation.ts';
 import { minorityIn } from './minority.ts';
@@ -31,13 +30,7 @@ export function timeOf(moment: Moment, { scenario, run }: Simulation): Micros {
 }
 
 const payeeOf = ({ op }: OperationRecord): string | undefined =>
-  op.f === 'update' ? fieldsOf(op.change, 'pay-to')?.['to']?.toString() : undefined;
-
-/** Of a sale: the terminal's answer says that it approved it by itself. */
-const wasOffline = ({ id, reply }: OperationRecord): boolean =>
-  paymentsOf({ data: null, is: reply?.is ?? [] }).some(
-    (sale) => sale.id === id && sale.stage === 'offline',
-  );
+  op.f === 'update' ? actionFieldsOf(op.change, 'pay-to')?.['to']?.toString() : undefined;
 
 /** In the order of invocation, open ones included. */
 export function operationsOf(simulation: Simulation, filter: Filter): OperationRecord[] {
@@ -69,7 +62,7 @@ export function operationsOf(simulation: Simulation, filter: Filter): OperationR
       (!outcome || one.outcome === outcome) &&
       (!reason || one.why === reason) &&
       (within === undefined || (one.outcome !== null && latencyOf(one) <= within)) &&
-      (above === undefined || amountOf(one) > above) &&
+      (above === undefined || paymentAmountOf(one) > above) &&
       (!calls || calls.every((call) => succeeded(one, call))) &&
       (offline === undefined || wasOffline(one) === offline) &&
       (!isCutOff || isCutOff(one) === minority),

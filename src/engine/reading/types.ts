@@ -1,7 +1,7 @@
 /** A reading names a number of a run, as plain JSON. README.md defines each measure and filter. */
 import type { CauseKind } from '../measure/measures.ts';
 import type { Micros, OperationId, Outcome, Why } from '../model.ts';
-import type { Looked, Mode } from '../scenario/types.ts';
+import type { ScenarioFocus, Mode } from '../scenario/types.ts';
 
 /** An id, or any of several. One that ends in `*` stands for all ids that begin so. */
 export type Names = string | readonly string[];
@@ -88,10 +88,10 @@ export interface Parameters extends Record<(typeof OPERATION_MEASURES)[number], 
   lostWrites: Filter & { readonly cause?: CauseKind };
   lostMerges: { readonly service: string };
   largestSide: { readonly service: string };
-  readable: Looked;
-  displayed: Looked & { readonly host: string };
-  missedWrites: Looked & { readonly host: string };
-  debited: Looked & { readonly client: string };
+  readable: ScenarioFocus;
+  displayed: ScenarioFocus & { readonly host: string };
+  missedWrites: ScenarioFocus & { readonly host: string };
+  debited: ScenarioFocus & { readonly client: string };
   prepared: Filter & { readonly participant?: Names };
   completionTime: Filter & { readonly since: Moment };
   stored: ReplicaFilter;

@@ -1,47 +1,48 @@
 /**
- * The originals' defaults in the place of ours, for the model card, its button and `--as-shipped`. Where they
- * differ each protocol says itself (its originals.ts); ours are read from what runs. A run that is as shipped
- * is resolved by those lists, so a row that changes makes another engine revision.
+ * Applies the real systems' defaults, for the model card and `--as-shipped`. Each protocol lists its differences
+ * in upstream-defaults.ts. Changing an entry changes as-shipped runs, so it needs a new engine revision.
  */
 import { PROTOCOLS } from '../protocol/index.ts';
-import type { Original, OriginalFields, ProtocolRecord } from '../protocol/record.ts';
-import { groundOf } from './ground.ts';
-import { resolveService, saidOf } from './presets.ts';
+import type { UpstreamDefault, UpstreamFields, ProtocolRecord } from '../protocol/record.ts';
+import { protocolSetup } from './protocol-setup.ts';
+import { resolveService, protocolSettingsOf } from './presets.ts';
 import type { Mode, Scenario, ServiceSettings } from './types.ts';
 
 type Protocols = typeof PROTOCOLS;
 type Row = Protocols[keyof Protocols]['originals'][number];
-export type OriginalId = Row['id'];
+export type UpstreamDefaultId = Row['id'];
 
 const RECORDS: readonly ProtocolRecord[] = Object.values(PROTOCOLS);
 
-export interface NamedOriginal extends Original {
-  readonly id: OriginalId;
+export interface NamedUpstreamDefault extends UpstreamDefault {
+  readonly id: UpstreamDefaultId;
   readonly whose: Row['whose'];
 }
 
-export const ORIGINALS = Object.values(PROTOCOLS).flatMap(
-  ({ originals }): readonly NamedOriginal[] => originals,
+export const UPSTREAM_DEFAULTS = Object.values(PROTOCOLS).flatMap(
+  ({ originals }): readonly NamedUpstreamDefault[] => originals,
 );
 
-/** Their paths below the service. */
+/** The setting paths of these fields, relative to the service. */
 const pathsOf = (
   protocol: string,
-  { read, write, own = {} }: OriginalFields,
+  { read, write, own = {} }: UpstreamFields,
 ): readonly string[] => [
   ...(read === undefined ? [] : ['read']),
   ...(write === undefined ? [] : ['write']),
   ...Object.keys(own).map((name) => `${protocol}.${name}`),
 ];
 
-const saidBy = (settings: ServiceSettings): readonly string[] =>
-  RECORDS.flatMap(({ name }) => pathsOf(name, { ...settings, own: saidOf(settings, name) }));
+const explicitPaths = (settings: ServiceSettings): readonly string[] =>
+  RECORDS.flatMap(({ name }) =>
+    pathsOf(name, { ...settings, own: protocolSettingsOf(settings, name) }),
+  );
 
 /**
- * Its own mode, and the first of every other protocol: a switch in mid-run finds them. Simplified: one
- * between two modes of one protocol goes on with the numbers of the first.
+ * The mode itself and each other protocol's first mode, which a mid-run switch may select. Simplification: a
+ * switch between two modes of one protocol keeps the earlier mode's values.
  */
-function together(mode: Mode): readonly string[] {
+function reachableModes(mode: Mode): readonly string[] {
   const firsts = RECORDS.flatMap(({ modes }) =>
     mode in modes ? [] : Object.keys(modes).slice(0, 1),
   );
@@ -49,41 +50,42 @@ function together(mode: Mode): readonly string[] {
 }
 
 interface Shipped {
-  readonly id: OriginalId;
+  readonly id: UpstreamDefaultId;
   readonly protocol: string;
-  readonly fields: OriginalFields;
+  readonly fields: UpstreamFields;
 }
 
-function originalsUnder(modes: readonly string[], scenario: Scenario, id: string): Shipped[] {
+function upstreamDefaultsFor(modes: readonly string[], scenario: Scenario, id: string): Shipped[] {
   const service = resolveService(id, scenario.services[id]!);
   return RECORDS.flatMap(({ name, originals }) => {
-    const ground = groundOf(service, scenario, { protocol: name });
+    const setup = protocolSetup(service, scenario, { protocol: name });
     return originals
       .filter((original) => original.modes.some((mode) => modes.includes(mode)))
       .map(({ id: original, sets }) => ({
-        id: original as OriginalId,
+        id: original as UpstreamDefaultId,
         protocol: name,
-        fields: (typeof sets === 'function' ? sets(ground) : sets) ?? {},
+        fields: (typeof sets === 'function' ? sets(setup) : sets) ?? {},
       }));
   });
 }
 
 /**
- * The originals' defaults wherever the scenario says nothing itself. What belongs together is set
- * together: of time-outs that it sets in part none is touched.
+ * Applies the real systems' defaults where the scenario sets nothing. If it sets any field of a related group,
+ * such as the timeouts, the whole group is left alone.
  */
-export function asShipped(scenario: Scenario): Scenario {
+export function withUpstreamDefaults(scenario: Scenario): Scenario {
   const services = Object.entries(scenario.services).map(([id, service]) => {
-    const said = saidBy(service);
-    const shipped = originalsUnder(together(service.mode), scenario, id)
+    const explicit = explicitPaths(service);
+    const shipped = upstreamDefaultsFor(reachableModes(service.mode), scenario, id)
       .filter(
-        ({ protocol, fields }) => !pathsOf(protocol, fields).some((path) => said.includes(path)),
+        ({ protocol, fields }) =>
+          !pathsOf(protocol, fields).some((path) => explicit.includes(path)),
       )
       .reduce<ServiceSettings>(
         (all, { protocol, fields: { own, ...levels } }) => ({
           ...all,
           ...levels,
-          ...(own && { [protocol]: { ...saidOf(all, protocol), ...own } }),
+          ...(own && { [protocol]: { ...protocolSettingsOf(all, protocol), ...own } }),
         }),
         service,
       );
@@ -92,20 +94,21 @@ export function asShipped(scenario: Scenario): Scenario {
   return { ...scenario, services: Object.fromEntries(services) };
 }
 
-/** A number that the scenario sets itself: `asShipped` leaves it. */
+/** A value that the scenario sets itself, which `withUpstreamDefaults` leaves unchanged. */
 export interface OwnNumber {
   readonly service: string;
-  readonly original: OriginalId;
+  readonly original: UpstreamDefaultId;
   readonly path: string;
 }
 
 export function ownNumbers(scenario: Scenario): readonly OwnNumber[] {
   return Object.entries(scenario.services).flatMap(([service, settings]) => {
-    const said = saidBy(settings);
-    return originalsUnder([settings.mode], scenario, service).flatMap(({ id, protocol, fields }) =>
-      pathsOf(protocol, fields)
-        .filter((path) => said.includes(path))
-        .map((path) => ({ service, original: id, path: `services.${service}.${path}` })),
+    const explicit = explicitPaths(settings);
+    return upstreamDefaultsFor([settings.mode], scenario, service).flatMap(
+      ({ id, protocol, fields }) =>
+        pathsOf(protocol, fields)
+          .filter((path) => explicit.includes(path))
+          .map((path) => ({ service, original: id, path: `services.${service}.${path}` })),
     );
   });
 }

@@ -1,8 +1,8 @@
-/** Fields of a scenario by their paths, as settings name them. */
-import { refused } from '../format/problem.ts';
+/** Gets and sets scenario fields by dotted path. */
+import { refused } from '../validation/problem.ts';
 import type { Setting } from './types.ts';
 
-/** What the lists of a scenario hold, as problems name it. */
+/** The singular noun for each scenario list, for error messages. */
 const THINGS: Partial<Record<string, string>> = {
   sites: 'site',
   fibres: 'fibre',
@@ -13,8 +13,8 @@ const THINGS: Partial<Record<string, string>> = {
 };
 
 /**
- * Sets one field. A segment is a field's name, an index of a list, or the `id` of a list's item
- * (`fibres.harbour.loss`). Optional objects on the way are made; the schema then judges the result.
+ * Sets one field. A path segment is a field name, a list index or an item's `id` (`fibres.harbour.loss`). Creates
+ * missing objects on the way; the schema validates the result later.
  */
 export function assign(
   root: object,
@@ -33,7 +33,7 @@ export function assign(
       return refused('unknown-field', path);
     }
     if (depth === segments.length - 1) {
-      // A later setting may change an item of the list.
+      // Copy the array, because a later setting may mutate one of its items.
       at[name] = Array.isArray(value) ? [...value] : value;
       return null;
     }

@@ -1,11 +1,11 @@
 /**
- * The banks' books for a report. The page reads them from leaders, and says so when there is none. An audit
- * remembers the furthest state that any replica has applied, which is committed, so it can always be given.
+ * Tracks bank balances for reports. The page reads them from leaders, which may be absent; this uses the furthest
+ * state applied by any replica, which is committed and always available.
  */
 import type { Observer, ReplicaView, Slot } from '../kernel/ports.ts';
 import type { Key, Micros } from '../model.ts';
-import { accountsAt, applied, moneyBy } from './money.ts';
-import type { Keeper, Money } from './money.ts';
+import { accountsAt, lastAppliedOf, moneyBy } from './money.ts';
+import type { LedgerReplica, Money } from './money.ts';
 import type { Scenario } from './types.ts';
 
 export const hasAccounts = ({ services }: Pick<Scenario, 'services'>): boolean =>
@@ -14,11 +14,11 @@ export const hasAccounts = ({ services }: Pick<Scenario, 'services'>): boolean =
 export class Audit implements Observer {
   private readonly scenario: Scenario;
   private readonly replicas: () => readonly ReplicaView[];
-  /** By service. */
+  /** Account keys, by service. */
   private readonly accounts: readonly (readonly Key[])[];
-  /** By service. A state outlives the crash of its replica, which starts again with a new one. */
-  private readonly furthest: (Keeper & { readonly index: number })[] = [];
-  /** By account, its lowest balance, where that was below zero. */
+  /** The furthest applied state, by service. It survives a crash, since a restart creates a new state. */
+  private readonly furthest: (LedgerReplica & { readonly index: number })[] = [];
+  /** The lowest balance of each account that has been below zero. */
   private readonly lowest = new Map<Key, number>();
 
   constructor(scenario: Scenario, replicas: () => readonly ReplicaView[]) {
@@ -34,7 +34,7 @@ export class Audit implements Observer {
   stepped(_now: Micros, slot: Slot): void {
     const { service, protocol, state } = this.replicas()[slot]!;
     if (!state) return;
-    const index = applied({ protocol, state });
+    const index = lastAppliedOf({ protocol, state });
     if (index <= (this.furthest[service]?.index ?? -1)) return;
     this.furthest[service] = { protocol, state, index };
     for (const account of this.accounts[service]!) {
@@ -43,12 +43,12 @@ export class Audit implements Observer {
     }
   }
 
-  /** Null: a bank has never run. */
+  /** Returns the money totals, or null if some bank has never run. */
   money(): Money | null {
     return moneyBy(this.scenario, (service) => this.furthest[service]);
   }
 
-  /** Rupees by which accounts were below zero at worst. */
+  /** The sum over all accounts of their worst overdraft, in rupees. */
   get belowZero(): number {
     return [...this.lowest.values()].reduce((sum, balance) => sum - balance, 0);
   }

@@ -1,23 +1,23 @@
-/** Whom a machine asks when it calls another service: its copy on the same machine, then the nearest ones. */
+/** Routes service-to-service calls: first to the callee's replica on the same host, then by distance. */
 import { callsBy } from '../kernel/calls.ts';
 import type { CallsFor } from '../kernel/calls.ts';
 import { expected } from '../kernel/delay.ts';
 import type { Slot } from '../kernel/ports.ts';
 import { distances } from '../network/routing.ts';
-import type { Stage } from './stage.ts';
+import type { Topology } from './topology.ts';
 
 export function callsOn({
   services,
   hosts,
   network,
-}: Pick<Stage, 'services' | 'hosts' | 'network'>): CallsFor {
+}: Pick<Topology, 'services' | 'hosts' | 'network'>): CallsFor {
   const { sites, fibres } = network;
   const open = fibres.map(({ a, b, latency }) => ({ a, b, cost: Math.max(1, expected(latency)) }));
   const slots = services.flatMap(({ id, replicas }) =>
     replicas.map(({ host }) => ({ service: id, host, site: hosts[host]!.site })),
   );
   const known = new Map<string, readonly Slot[]>();
-  const copiesFrom = (from: Slot, service: string): readonly Slot[] => {
+  const replicasByDistance = (from: Slot, service: string): readonly Slot[] => {
     const { host, site } = slots[from]!;
     const away = distances(sites, open, site);
     const distanceTo = (slot: Slot): number =>
@@ -28,7 +28,7 @@ export function callsOn({
   };
   return callsBy((from, service) => {
     const name = `${from}/${service}`;
-    const copies = known.get(name) ?? copiesFrom(from, service);
+    const copies = known.get(name) ?? replicasByDistance(from, service);
     known.set(name, copies);
     return copies;
   });

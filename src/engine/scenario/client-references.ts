@@ -1,17 +1,17 @@
-/** Clients and the crowd: their places, hosts and keys exist, and they ask no more than we simulate. */
-import { contradiction, ordered, unknown } from '../format/checks.ts';
+/** Validates the clients' references and checks that their total operations stay within the limit. */
+import { fieldConflict, ordered, unknown } from '../validation/checks.ts';
 import { payeesIn } from './payees.ts';
 import type { PayeesNamed } from './payees.ts';
-import type { Refused } from '../format/checks.ts';
-import { checkLatency } from '../format/latency.ts';
-import { LIMITS } from '../format/limits.ts';
-import { refused } from '../format/problem.ts';
-import { checkWorkload } from './acts.ts';
+import type { ValidationFailure } from '../validation/checks.ts';
+import { checkLatency } from '../validation/latency.ts';
+import { LIMITS } from '../validation/limits.ts';
+import { refused } from '../validation/problem.ts';
+import { checkWorkload } from './key-operations.ts';
 import { crowdService, crowdWallet, walletCount } from './crowd.ts';
-import type { Names } from './names.ts';
+import type { ScenarioIds } from './names.ts';
 import type { ClientSettings, Crowd, Scenario, ServiceSettings, Workload } from './types.ts';
 
-export function checkClients(scenario: Scenario, names: Names): Refused | null {
+export function checkClients(scenario: Scenario, names: ScenarioIds): ValidationFailure | null {
   let operations = 0;
   const named = payeesIn(scenario);
   for (const [index, client] of scenario.clients.entries()) {
@@ -30,7 +30,7 @@ export function checkClients(scenario: Scenario, names: Names): Refused | null {
   return null;
 }
 
-/** The workload by which a client acts: its own, or that of whom it follows. */
+/** The workload that drives a client: its own, or that of the client it follows. */
 export function scheduleOf(
   { clients }: Scenario,
   { workload, follows }: ClientSettings,
@@ -40,14 +40,14 @@ export function scheduleOf(
 
 function checkClient(
   scenario: Scenario,
-  names: Names,
+  names: ScenarioIds,
   client: ClientSettings,
   path: string,
   named: PayeesNamed,
-): Refused | null {
+): ValidationFailure | null {
   if (!names.sites.has(client.site)) return unknown('site', client.site, `${path}.site`);
   if ((client.lon === undefined) !== (client.lat === undefined)) {
-    return contradiction(`${path}.lon`, 'together', `${path}.lat`);
+    return fieldConflict(`${path}.lon`, 'together', `${path}.lat`);
   }
   if (!Object.hasOwn(scenario.services, client.service)) {
     return unknown('service', client.service, `${path}.service`);
@@ -62,16 +62,16 @@ function checkClient(
     checkLatency(client.access, `${path}.access`) ?? checkFollows(scenario, client, path);
   if (problem || client.workload === undefined) return problem;
   const { workload } = client;
-  const stranger = workload.keys.findIndex((key) => !Object.hasOwn(service.initial, key));
-  if (stranger >= 0) {
-    return unknown('key', workload.keys[stranger]!, `${path}.workload.keys.${stranger}`);
+  const unknownKey = workload.keys.findIndex((key) => !Object.hasOwn(service.initial, key));
+  if (unknownKey >= 0) {
+    return unknown('key', workload.keys[unknownKey]!, `${path}.workload.keys.${unknownKey}`);
   }
   const payee = workload.payees?.findIndex((key) => named(client.service, key).length === 0) ?? -1;
   if (payee >= 0) {
     return unknown('key', workload.payees![payee]!, `${path}.workload.payees.${payee}`);
   }
   if (workload.weights !== undefined && workload.weights.length !== workload.keys.length) {
-    return contradiction(`${path}.workload.weights`, 'lengths', `${path}.workload.keys`);
+    return fieldConflict(`${path}.workload.weights`, 'lengths', `${path}.workload.keys`);
   }
   return (
     checkWorkload(service, workload, `${path}.workload`) ??
@@ -80,34 +80,34 @@ function checkClient(
   );
 }
 
-/** Somebody of the same service who writes by a workload; who follows has none of its own. */
+/** Checks that a follower has no workload of its own and follows a client of the same service. */
 function checkFollows(
   { clients }: Scenario,
   { follows, workload, service }: ClientSettings,
   path: string,
-): Refused | null {
+): ValidationFailure | null {
   if (follows === undefined) return null;
-  if (workload !== undefined) return contradiction(`${path}.follows`, 'either', `${path}.workload`);
+  if (workload !== undefined) return fieldConflict(`${path}.follows`, 'either', `${path}.workload`);
   const writer = clients.findIndex(({ id }) => id === follows.client);
   if (writer < 0) return unknown('client', follows.client, `${path}.follows.client`);
   return clients[writer]!.service === service
     ? null
-    : contradiction(`${path}.service`, 'differ', `clients.${writer}.service`);
+    : fieldConflict(`${path}.service`, 'differ', `clients.${writer}.service`);
 }
 
-/** At most so many operations of one client with this schedule. */
+/** Upper bound on the operations of one client with this schedule. */
 function arrivals(
   { duration }: Scenario,
   schedule: Pick<Workload, 'start' | 'end' | 'gapMin' | 'rush'>,
 ): number {
   const { start: from, end: to, times } = schedule.rush ?? { start: 0, end: 0, times: 1 };
-  // Hands may play on where the story ends, and so do customers.
+  // A user may play past the scenario's duration, and workloads keep running then.
   const end = Math.min(schedule.end ?? Infinity, Math.max(duration, LIMITS.played));
   const more = Math.max(0, to - from) * (times - 1);
   return (Math.max(0, end - schedule.start) + more) / schedule.gapMin;
 }
 
-export function checkCrowd(scenario: Scenario, names: Names): Refused | null {
+export function checkCrowd(scenario: Scenario, names: ScenarioIds): ValidationFailure | null {
   const { crowd, clients, services } = scenario;
   if (crowd === undefined) return null;
   const used = crowdService(scenario, crowd);
@@ -125,13 +125,13 @@ export function checkCrowd(scenario: Scenario, names: Names): Refused | null {
   );
 }
 
-/** With its crowd the scenario must still be one that a file may hold: `limit` is what is left for it. */
+/** Checks that the expanded crowd stays within the scenario limits. Errors report the room left. */
 function checkCrowdSize(
   scenario: Scenario,
   crowd: Crowd,
   { initial }: ServiceSettings,
   clients: readonly ClientSettings[],
-): Refused | null {
+): ValidationFailure | null {
   const room = LIMITS.clients - clients.length;
   if (crowd.size > room) return refused('too-large', 'crowd.size', { limit: room, of: 'here' });
   const wallets = Array.from({ length: walletCount(crowd) }, (_, index) => crowdWallet(index));
@@ -152,7 +152,7 @@ function checkCrowdSize(
 function checkSchedule(
   schedule: Pick<Workload, 'gapMin' | 'gapMax' | 'payMin' | 'payMax' | 'start' | 'end'>,
   path: string,
-): Refused | null {
+): ValidationFailure | null {
   return (
     ordered(schedule.gapMin, schedule.gapMax, path, ['gapMin', 'gapMax']) ??
     ordered(schedule.payMin, schedule.payMax, path, ['payMin', 'payMax']) ??

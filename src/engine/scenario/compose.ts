@@ -1,23 +1,23 @@
 /**
- * The composition root: a Run becomes a simulation. Nothing below knows all of kernel, network,
- * protocols, clients and measures; this file does, and only this one.
+ * The composition root, which turns a Run into a simulation. The only module that knows all of the kernel,
+ * network, protocols, clients and measures.
  */
-import type { Kind, Shown } from '../data/record.ts';
+import type { Kind, DisplayValue } from '../datatypes/record.ts';
 import type { SessionStatus } from '../checker/verdict.ts';
-import { Chronicle } from '../chronicle/chronicle.ts';
-import type { ChronicleLine } from '../chronicle/happenings.ts';
-import { Moments } from '../chronicle/moments.ts';
+import { EventLog } from '../event-log/event-log.ts';
+import type { LogEvent } from '../event-log/happenings.ts';
+import { Moments } from '../event-log/moments.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { History } from '../history/recorder.ts';
-import type { Drawn } from '../kernel/draws.ts';
+import type { RecordedDraw } from '../kernel/random.ts';
 import { Kernel } from '../kernel/kernel.ts';
 import type { Flight, Observer, ReplicaView } from '../kernel/ports.ts';
 import type { ResolvedIntervention } from '../kernel/spec.ts';
 import type { Trace } from '../kernel/trace.ts';
-import { decidersAmong } from '../measure/deciders.ts';
+import { votersAmong } from '../measure/voters.ts';
 import { Measurer } from '../measure/measurer.ts';
 import type { Measures } from '../measure/measures.ts';
-import type { Part } from '../measure/part.ts';
+import type { KeySubset } from '../measure/key-subset.ts';
 import type { World } from '../measure/world.ts';
 import type {
   Content,
@@ -31,59 +31,64 @@ import type {
 } from '../model.ts';
 import { FibreNetwork } from '../network/fibre-network.ts';
 import { replicasOn } from '../protocol/record.ts';
-import type { Ground, Inside, Powers, RunningRecord } from '../protocol/record.ts';
-import { Clients } from '../workload/clients.ts';
-import { faultsOf } from './faults.ts';
+import type {
+  ProtocolSetup,
+  ReplicaInspection,
+  ReadWriteAbility,
+  RunningRecord,
+} from '../protocol/record.ts';
+import { SimulatedClients } from '../workload/clients.ts';
+import { activeFaultsOf } from './faults.ts';
 import type { Flows } from './flows.ts';
-import { groundOf } from './ground.ts';
-import { changesSomething } from './judge.ts';
-import type { Look } from './look.ts';
+import { protocolSetup } from './protocol-setup.ts';
+import { changesSomething } from './changes-something.ts';
+import type { ReplicaReadStatus } from './read-availability.ts';
 import { Notes } from './notes.ts';
-import { isWhole, protocolNamed } from './plain-parts.ts';
-import type { Parts } from './plain-parts.ts';
-import { modeAt, serviceUnder } from './presets.ts';
+import { hasFullEngine, protocolNamed } from './plain-parts.ts';
+import type { EngineParts } from './plain-parts.ts';
+import { modeAt, resolveServiceInMode } from './presets.ts';
 import { resolveIntervention } from './resolve-intervention.ts';
 import type { Switching } from './resolve-intervention.ts';
-import type { Faults, NoteRecord, Refusal, Simulation } from './simulation.ts';
-import { drawsOf, stageOf } from './stage.ts';
+import type { Faults, NoteRecord, InterventionRefusal, Simulation } from './simulation.ts';
+import { drawsOf, buildTopology } from './topology.ts';
 import type { Intervention, Mode, Run, Scenario } from './types.ts';
 
-/** What else is watched, for reports, benchmarks and tests; the page leaves all of it alone. */
-export interface Watching {
-  /** Sees every draw (the same-weather test). Not carried over to clones. */
-  readonly recorder?: (drawn: Drawn) => void;
-  /** Further observers, made once the kernel's replicas exist (invariant checkers). */
+/** Instrumentation for reports, benchmarks and tests. The page uses none of it. */
+export interface SimulationOptions {
+  /** Receives every random draw, to test that modes share delays and losses. Not cloned. */
+  readonly recorder?: (drawn: RecordedDraw) => void;
+  /** Creates extra observers, such as invariant checkers, with access to the replicas. */
   readonly observers?: (
     replicas: () => readonly ReplicaView[],
-    stage: { readonly scenario: Scenario; readonly world: World },
+    topology: { readonly scenario: Scenario; readonly world: World },
   ) => readonly Observer[];
-  /** Where the run ends when not at its scenario's duration: without a heal, T* counts from there. */
+  /** Overrides the scenario's duration, from which the default convergence start (T*) is derived. */
   readonly end?: Micros;
-  /** false: no measures and no chronicle, for the benchmark that says what they cost. */
+  /** False disables the measures and the event log, to benchmark their cost. */
   readonly measured?: boolean;
-  /** In place of the run's own, for the same benchmark. */
+  /** Replaces the run's trace, to benchmark its cost. Likewise `history`. */
   readonly trace?: Trace;
   readonly history?: History;
-  /** false: nothing is told of what happened; of thousands of runs nobody reads it. */
+  /** False disables the event log, which batch runs do not need. */
   readonly chronicle?: boolean;
-  /** Keeps every note of the whole run, however many there are. */
+  /** True keeps all notes of the run, without limit. */
   readonly notes?: boolean;
 }
 
 class Composed implements Simulation {
   readonly scenario: Scenario;
   private readonly kernel: Kernel;
-  private readonly parts: Parts;
+  private readonly parts: EngineParts;
   private current: Run;
 
-  constructor(run: Run, scenario: Scenario, kernel: Kernel, parts: Parts) {
+  constructor(run: Run, scenario: Scenario, kernel: Kernel, parts: EngineParts) {
     this.parts = parts;
     this.current = run;
     this.scenario = scenario;
     this.kernel = kernel;
     const { history } = this.clients;
     this.measurer?.attach({ replicas: kernel.replicas, history });
-    this.observer(Chronicle)?.attach(history, this.measurer);
+    this.observer(EventLog)?.attach(history, this.measurer);
   }
 
   get run(): Run {
@@ -113,8 +118,8 @@ class Composed implements Simulation {
   get moments(): Moments {
     return this.observer(Moments) ?? new Moments();
   }
-  get chronicle(): readonly ChronicleLine[] {
-    return this.observer(Chronicle)?.lines ?? [];
+  get chronicle(): readonly LogEvent[] {
+    return this.observer(EventLog)?.lines ?? [];
   }
   get replicas(): readonly ReplicaView[] {
     return this.kernel.replicas;
@@ -128,7 +133,7 @@ class Composed implements Simulation {
 
   get faults(): Faults {
     const { scenario, kernel, parts } = this;
-    const faults = faultsOf(scenario, kernel, this.clients);
+    const faults = activeFaultsOf(scenario, kernel, this.clients);
     return { ...faults, ...parts.messageFaults?.(scenario, kernel) };
   }
 
@@ -142,7 +147,7 @@ class Composed implements Simulation {
     kernel.runUntil(t);
   }
 
-  /** A halt at each sample, which changes nothing: what happens at its instant has then happened. */
+  /** Runs to each sample time up to `t` and takes a sample. Stopping does not affect the run. */
   private sampleUntil(t: Micros, measurer: Measurer): void {
     const { kernel } = this;
     while (measurer.sampleAt <= t && kernel.nextAt() < Infinity) {
@@ -166,7 +171,7 @@ class Composed implements Simulation {
     return this.clients.history.operation(id);
   }
 
-  measures(part?: Part): Measures {
+  measures(part?: KeySubset): Measures {
     const [measurer, { partly }] = [this.measured(), this.parts];
     return part && partly ? partly.measuresIn(this, measurer, part) : measurer.measures(this.now);
   }
@@ -185,11 +190,11 @@ class Composed implements Simulation {
     return replica?.state && replica.protocol.held(replica.state, key);
   }
 
-  looks(id: string, key: Key): readonly (Look | null)[] {
+  looks(id: string, key: Key): readonly (ReplicaReadStatus | null)[] {
     const { scenario, kernel, replicas } = this;
     const service = Object.keys(scenario.services).indexOf(id);
     const measured = this.measured();
-    const lookAt = this.parts.partly?.looksAt(this.ruling(id), key, {
+    const lookAt = this.parts.partly?.looksAt(this.activeProtocol(id), key, {
       reachedFrom: (slot) => measured.reachedFrom(slot),
       steady: (slot) => kernel.steady(slot),
     });
@@ -205,13 +210,13 @@ class Composed implements Simulation {
   }
 
   keepers(id: string, key: Key): readonly string[] {
-    const { record, ground } = this.ruling(id);
-    return named(ground, record.keepers(ground, key));
+    const { record, ground: setup } = this.activeProtocol(id);
+    return hostIdsOf(setup, record.keepers(setup, key));
   }
 
-  powers(id: string, key: Key, joined: readonly string[]): readonly Powers[] | null {
-    const { record, ground } = this.ruling(id);
-    return record.powers?.(ground, key, replicasOn(ground.hosts, joined)) ?? null;
+  powers(id: string, key: Key, joined: readonly string[]): readonly ReadWriteAbility[] | null {
+    const { record, ground: setup } = this.activeProtocol(id);
+    return record.powers?.(setup, key, replicasOn(setup.hosts, joined)) ?? null;
   }
 
   deciders(id: string, key: Key, among: readonly string[]): readonly (readonly string[])[] {
@@ -220,11 +225,11 @@ class Composed implements Simulation {
     const asked = this.replicas.filter(
       (replica) => replica.service === service && among.includes(machines[replica.host]!.id),
     );
-    const { record, ground } = this.ruling(id);
-    const known = decidersAmong(asked, key);
-    return known
-      ? known.groups.map((group) => named(ground, group))
-      : [named(ground, record.deciders(ground, key))];
+    const { record, ground: setup } = this.activeProtocol(id);
+    const resolveOrThrow = votersAmong(asked, key);
+    return resolveOrThrow
+      ? resolveOrThrow.groups.map((group) => hostIdsOf(setup, group))
+      : [hostIdsOf(setup, record.deciders(setup, key))];
   }
 
   begins(id: string, key: Key): Content {
@@ -232,7 +237,7 @@ class Composed implements Simulation {
     return written === undefined ? { data: null } : this.kindOf(id, key).initial(written);
   }
 
-  show(id: string, key: Key, content: Content): Shown | null {
+  show(id: string, key: Key, content: Content): DisplayValue | null {
     const { show } = this.kindOf(id, key);
     return show && content.data !== null ? show(content) : null;
   }
@@ -247,26 +252,29 @@ class Composed implements Simulation {
     return this.parts.kindsOf(this.scenario.services[id]!)(key);
   }
 
-  inside(slot: number): Inside | undefined {
+  inside(slot: number): ReplicaInspection | undefined {
     const replica = this.replicas[slot];
     if (!replica?.state) return undefined;
     return protocolNamed(this.parts, replica.protocol.name).inside(replica.state);
   }
 
-  /** The protocol that answers for a service now, and what it is given. */
-  private ruling(id: string): { readonly record: RunningRecord; readonly ground: Ground } {
+  /** The service's current protocol record and setup. */
+  private activeProtocol(id: string): {
+    readonly record: RunningRecord;
+    readonly ground: ProtocolSetup;
+  } {
     const { scenario, parts } = this;
-    const service = serviceUnder(id, scenario.services[id]!, this.mode(id), parts.rules);
+    const service = resolveServiceInMode(id, scenario.services[id]!, this.mode(id), parts.rules);
     const record = protocolNamed(parts, service.protocol);
-    return { record, ground: groundOf(service, scenario) };
+    return { record, ground: protocolSetup(service, scenario) };
   }
 
-  intervene(intervention: Intervention): Refusal | null {
+  intervene(intervention: Intervention): InterventionRefusal | null {
     if (intervention.at <= this.now) return { kind: 'in-the-past' };
     const { scenario, kernel, clients } = this;
     const resolved = resolveIntervention(scenario, intervention, this.switching);
     if ('unknown' in resolved) return { kind: 'unknown-entity', what: resolved.unknown };
-    // What a run may not say when it is read, no hand may add to it.
+    // Apply the same validation to a live intervention as to one in a loaded run.
     const refusedBy = this.parts.refusedBy?.(scenario, intervention) ?? null;
     if (refusedBy !== null) return { kind: 'unknown-entity', what: refusedBy };
     const modeOf = (service: number): Mode => this.mode(Object.keys(scenario.services)[service]!);
@@ -276,7 +284,7 @@ class Composed implements Simulation {
   }
 
   replay(intervention: Intervention): void {
-    this.record(intervention, known(this.scenario, intervention, this.switching));
+    this.record(intervention, resolveOrThrow(this.scenario, intervention, this.switching));
   }
 
   private record(intervention: Intervention, resolved: ResolvedIntervention): void {
@@ -290,7 +298,7 @@ class Composed implements Simulation {
   }
 
   get whole(): boolean {
-    return isWhole(this.parts);
+    return hasFullEngine(this.parts);
   }
 
   mode(service: string): Mode {
@@ -307,8 +315,8 @@ class Composed implements Simulation {
     return measurer;
   }
 
-  private get clients(): Clients {
-    return this.kernel.clients as Clients;
+  private get clients(): SimulatedClients {
+    return this.kernel.clients as SimulatedClients;
   }
   private get measurer(): Measurer | undefined {
     return this.observer(Measurer);
@@ -318,13 +326,13 @@ class Composed implements Simulation {
   }
 }
 
-const named = ({ hosts }: Ground, replicas: readonly ReplicaId[]): readonly string[] =>
+const hostIdsOf = ({ hosts }: ProtocolSetup, replicas: readonly ReplicaId[]): readonly string[] =>
   replicas.map((replica) => hosts[replica]!);
 
-function switchingOf(scenario: Scenario, seed: number, parts: Parts): Switching {
+function switchingOf(scenario: Scenario, seed: number, parts: EngineParts): Switching {
   return (id, mode, at) => {
-    if (!isWhole(parts)) throw new Error('modes are switched with the whole engine only');
-    const service = serviceUnder(id, scenario.services[id]!, mode, parts.rules);
+    if (!hasFullEngine(parts)) throw new Error('modes are switched with the whole engine only');
+    const service = resolveServiceInMode(id, scenario.services[id]!, mode, parts.rules);
     const draw = drawsOf(seed, Object.keys(scenario.services).indexOf(id));
     return {
       protocol: protocolNamed(parts, service.protocol),
@@ -333,7 +341,7 @@ function switchingOf(scenario: Scenario, seed: number, parts: Parts): Switching 
   };
 }
 
-function known(
+function resolveOrThrow(
   scenario: Scenario,
   intervention: Intervention,
   switching: Switching,
@@ -343,46 +351,43 @@ function known(
   return resolved;
 }
 
-/**
- * Simulates a run from time 0; `scenario` is what the run resolves to. Throws for a
- * protocol that is not among the parts.
- */
+/** Creates a simulation at time 0 from a run and its resolved scenario. Throws if `parts` lacks a protocol. */
 export function composeSimulation(
   run: Run,
   scenario: Scenario,
-  parts: Parts,
-  watching: Watching = {},
+  parts: EngineParts,
+  options: SimulationOptions = {},
 ): Simulation {
-  const stage = stageOf(scenario, run.seed, parts);
+  const topology = buildTopology(scenario, run.seed, parts);
   const switching = switchingOf(scenario, run.seed, parts);
   const interventions = [...scenario.timeline, ...run.interventions].map((each) =>
-    known(scenario, each, switching),
+    resolveOrThrow(scenario, each, switching),
   );
-  const world = { ...stage.world, duration: watching.end ?? scenario.duration };
-  const measured = watching.measured !== false;
-  const flowing = parts.flows?.flowing(scenario, stage.clients, watching.history);
+  const world = { ...topology.world, duration: options.end ?? scenario.duration };
+  const measured = options.measured !== false;
+  const flowing = parts.flows?.flowing(scenario, topology.clients, options.history);
   const kernel: Kernel = new Kernel({
     seed: run.seed,
-    services: stage.services,
-    hosts: stage.hosts,
-    network: new FibreNetwork(stage.network),
+    services: topology.services,
+    hosts: topology.hosts,
+    network: new FibreNetwork(topology.network),
     ...(parts.streams && scenario.transport !== 'datagram' && { streams: parts.streams }),
     ...(parts.interception && { interception: parts.interception }),
-    ...(parts.calls && { calls: parts.calls(stage) }),
-    clients: flowing?.clients ?? new Clients(stage.clients, watching.history),
-    access: stage.access,
+    ...(parts.calls && { calls: parts.calls(topology) }),
+    clients: flowing?.clients ?? new SimulatedClients(topology.clients, options.history),
+    access: topology.access,
     observers: [
       ...(measured
         ? [new Measurer(world, parts.missed?.(world) ?? null, parts.knowledge?.(world) ?? null)]
         : []),
-      ...(measured && watching.chronicle !== false ? [new Chronicle(world), new Moments()] : []),
+      ...(measured && options.chronicle !== false ? [new EventLog(world), new Moments()] : []),
       ...(flowing?.observers ?? []),
-      ...(watching.notes === true ? [new Notes()] : []),
-      ...(watching.observers?.(() => kernel.replicas, { scenario, world }) ?? []),
+      ...(options.notes === true ? [new Notes()] : []),
+      ...(options.observers?.(() => kernel.replicas, { scenario, world }) ?? []),
     ],
     interventions,
-    ...(watching.recorder && { recorder: watching.recorder }),
-    ...(watching.trace && { trace: watching.trace }),
+    ...(options.recorder && { recorder: options.recorder }),
+    ...(options.trace && { trace: options.trace }),
   });
   const simulation = new Composed(run, scenario, kernel, parts);
   kernel.start();

@@ -1,39 +1,38 @@
 /**
- * A crowd as people: from its few numbers to open-loop clients and family wallets of their own, appended
- * behind the scenario's clients and keys, so that whoever was there keeps index, draws and weather. Wallets
- * are chosen by rank with Zipf's weights, as whole numbers: exact in every engine. Everybody may draw every
- * wallet, so each is used from all the crowd's places.
+ * Expands a crowd into open-loop clients and shared wallets. They are appended, so existing clients keep their
+ * indices and random draws. Any client may use any wallet, with integer Zipf weights that are exact in every
+ * JavaScript engine.
  */
 import { power } from '../kernel/exact-math.ts';
 import type { Key } from '../model.ts';
 import type { ClientSettings, Crowd, Scenario } from './types.ts';
 
-/** Weight of the first wallet; the others' are rounded to whole numbers below it. */
+/** Weight of the most popular wallet. The others are rounded to smaller integers. */
 const WEIGHT_FIRST = 1_000_000;
 
-/** Id of customer `index` (0-based) of the crowd. */
+/** Id of the crowd's client with this 0-based index. */
 export const crowdClient = (index: number): string => `crowd-${index + 1}`;
 
-/** Key of wallet `index` (0-based, by rank) of the crowd. */
+/** Key of the crowd's wallet with this 0-based popularity rank. */
 export const crowdWallet = (index: number): Key => `family-${index + 1}`;
 
-/** How many wallets the crowd has: as said, else one for every two of them. */
+/** The number of crowd wallets: `keys` if set, else one per two clients. */
 export function walletCount({ size, keys }: Pick<Crowd, 'size' | 'keys'>): number {
   return size === 0 ? 0 : (keys ?? Math.ceil(size / 2));
 }
 
-/** Zipf's law: the wallet of rank r is drawn in proportion to 1 / r^skew. At least 1 each. */
+/** Zipf weights: rank r gets a weight proportional to 1 / r^skew, and at least 1. */
 export function zipfWeights(count: number, skew: number): number[] {
   return Array.from({ length: count }, (_, index) =>
     Math.max(1, Math.round(WEIGHT_FIRST / power(index + 1, skew))),
   );
 }
 
-/** The service the crowd uses. */
+/** The service that the crowd uses. Default: the first. */
 export const crowdService = ({ services }: Pick<Scenario, 'services'>, crowd: Crowd): string =>
   crowd.service ?? Object.keys(services)[0]!;
 
-/** Where the customers stand, in turn: as said, else at each host of their service. */
+/** The sites and hosts that crowd clients are assigned to in turn. Default: each host of the service. */
 export function crowdPlaces(scenario: Scenario, crowd: Crowd): { site: string; host: string }[] {
   if (crowd.at !== undefined) return crowd.at;
   const siteOf = new Map(scenario.hosts.map(({ id, site }) => [id, site]));
@@ -41,10 +40,7 @@ export function crowdPlaces(scenario: Scenario, crowd: Crowd): { site: string; h
   return hosts.map((host) => ({ site: siteOf.get(host) ?? host, host }));
 }
 
-/**
- * The scenario with its crowd as clients and keys. Assumes validated references. Whoever already has
- * the id of one of the crowd stays, so that expanding twice changes nothing.
- */
+/** Returns the scenario with its crowd as clients and keys. Idempotent; assumes validated references. */
 export function expandCrowd(scenario: Scenario): Scenario {
   const { crowd } = scenario;
   if (crowd === undefined || crowd.size === 0) return scenario;
@@ -58,7 +54,7 @@ export function expandCrowd(scenario: Scenario): Scenario {
     ...scenario,
     services: {
       ...scenario.services,
-      // Phones' wallets first: links name keys by position.
+      // Existing keys stay first, because share links refer to keys by position.
       [used]: { ...service, initial: { ...service.initial, ...absent(wallets, service) } },
     },
     clients: crowd.first ? [...added, ...scenario.clients] : [...scenario.clients, ...added],
@@ -78,7 +74,7 @@ function customers(scenario: Scenario, crowd: Crowd, keys: Key[]): ClientSetting
   const places = crowdPlaces(scenario, crowd);
   const service = crowdService(scenario, crowd);
   const { access, deadline, gapMin, gapMax, start, end } = crowd;
-  // One object for all: a crowd of 200 need not keep 200 lists of wallets.
+  // All crowd clients share one workload object, to save memory.
   const workload = {
     kind: 'open-loop' as const,
     gapMin,

@@ -1,12 +1,12 @@
-/** Values that an earlier release exported. The project no longer uses them; other programs may. */
+/** Exports of earlier releases, kept only for external programs. */
 import type { Change } from '../model.ts';
-import type { Sight } from './ladder.ts';
+import type { RunSnapshot } from './run-report.ts';
 import { unfinishedScenario } from './schema.ts';
 import type { Scenario } from './types.ts';
 
 /**
- * A wallet's balance after a change, or null when the payment must be declined.
- * @deprecated Knows only wallets. Each kind of data in `data/` decides its own changes.
+ * A wallet's balance after a change, or null if the payment must be declined.
+ * @deprecated Handles only wallets. Each data type in `datatypes/` applies its own changes.
  */
 export function decide(
   change: Extract<Change, { kind: 'pay' | 'add' }>,
@@ -18,19 +18,19 @@ export function decide(
 }
 
 /**
- * Whether all that is wrong with it, if anything, can be put right by other values in its fields.
+ * True if the data is a scenario whose errors, if any, can be fixed by changing field values.
  * @deprecated Use `unfinishedScenario`, which also converts times with units and fills in defaults.
  */
 export const isUnfinishedScenario = (data: unknown): data is Scenario =>
   unfinishedScenario(data) !== null;
 
 /**
- * Whether nothing is cut, blocked, held, paused or down.
- * @deprecated Ignores slow disks and lossy links. `copiesOf` says when replicas must agree.
+ * True if nothing is cut, blocked, held, paused or down.
+ * @deprecated Ignores slow disks and lossy links. `convergenceStatusOf` says when replicas must agree.
  */
 export function isWhole(sight: {
   readonly cuts: readonly number[];
-  readonly faults: Pick<Sight['faults'], 'blocked' | 'held'>;
+  readonly faults: Pick<RunSnapshot['faults'], 'blocked' | 'held'>;
   readonly replicas: readonly { readonly up: boolean; readonly paused: boolean }[];
 }): boolean {
   const { cuts, faults, replicas } = sight;
@@ -42,8 +42,8 @@ export function isWhole(sight: {
 }
 
 /**
- * Hosts of a service that may hold replicas: all, or with outside coordinators those that no client asks.
- * @deprecated Use `agreementOf`, which knows the replicas of each key.
+ * The hosts of a service that may store data: all but outside coordinators.
+ * @deprecated Use `quorumAnalysisOf`, which knows the replicas of each key.
  */
 export function storingHosts({ services, clients }: Scenario, id: string): readonly string[] {
   const { hosts, dynamo } = services[id]!;

@@ -1,11 +1,15 @@
-/** Faults in force, read from the kernel and told by the scenario's ids. */
+/** Returns the faults currently active in the kernel, identified by the scenario's ids. */
 import type { Kernel } from '../kernel/kernel.ts';
 import type { PairFault } from '../kernel/pairs.ts';
-import type { Clients } from '../workload/clients.ts';
+import type { SimulatedClients } from '../workload/clients.ts';
 import type { Faults, FibreFault, HostFault } from './simulation.ts';
 import type { Scenario } from './types.ts';
 
-export function faultsOf(scenario: Scenario, kernel: Kernel, clients: Clients): Faults {
+export function activeFaultsOf(
+  scenario: Scenario,
+  kernel: Kernel,
+  clients: SimulatedClients,
+): Faults {
   const hostId = (host: number): string => scenario.hosts[host]!.id;
   const pairs = (fault: PairFault): [string, string][] =>
     kernel.pairs(fault).map(([from, to]) => [hostId(from), hostId(to)]);

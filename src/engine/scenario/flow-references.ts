@@ -1,8 +1,8 @@
-/** A flow's table beyond its shape: every name exists, every result leads on, and no stage leads back. */
-import type { FlowCall, FlowStage, FlowTable } from '../data/flow/table.ts';
-import { checkIds, contradiction } from '../format/checks.ts';
-import type { Refused } from '../format/checks.ts';
-import { refused } from '../format/problem.ts';
+/** Validates a flow table: all names exist, every result has a transition, and there are no cycles. */
+import type { FlowCall, FlowStage, FlowTable } from '../datatypes/flow/table.ts';
+import { checkIds, fieldConflict } from '../validation/checks.ts';
+import type { ValidationFailure } from '../validation/checks.ts';
+import { refused } from '../validation/problem.ts';
 
 const TRANSITIONS = ['onOk', 'onDeclined', 'onOverload', 'onTimeout'] as const;
 
@@ -11,46 +11,46 @@ function checkName(among: object, what: string, id: string | undefined, path: st
   return refused('unknown-reference', path, { what, id, choices: Object.keys(among).join(', ') });
 }
 
-/** These follow up an earlier call, and are never declined. */
+/** True for calls that complete or undo an earlier call. They are never declined. */
 const followsUp = ({ act }: FlowCall): boolean => act === 'undo' || act === 'settle';
 
 function checkCall({ request, calls }: FlowTable, call: FlowCall, at: string, path: string) {
   if (followsUp(call) && call.of === undefined) return refused('missing', `${at}.of`);
   const idle = followsUp(call) ? 'amount' : 'of';
   if (idle in call) return refused('contradicts', `${at}.${idle}`, { with: `${at}.act` });
-  if (call.party && call.key) return contradiction(`${at}.party`, 'either', `${at}.key`);
+  if (call.party && call.key) return fieldConflict(`${at}.party`, 'either', `${at}.key`);
   if (call.party === 'payee' && request === 'pay')
     return refused('contradicts', `${at}.party`, { with: `${path}.request` });
   const originals = Object.fromEntries(Object.entries(calls).filter(([, one]) => !followsUp(one)));
-  const stranger = checkName(originals, 'call', call.of, `${at}.of`);
-  if (stranger || call.of === undefined) return stranger;
-  // Anywhere else it would find nothing to undo, and report success.
+  const unknownName = checkName(originals, 'call', call.of, `${at}.of`);
+  if (unknownName || call.of === undefined) return unknownName;
+  // A follow-up must target the original call's account, or it would undo nothing and report success.
   const [own, original] = [call, calls[call.of]!].map((one) => ({ party: 'payer', ...one }));
   const field = (['party', 'key', 'service'] as const).find((one) => own![one] !== original![one]);
-  return field && contradiction(`${at}.${field}`, 'differ', `${path}.calls.${call.of}.${field}`);
+  return field && fieldConflict(`${at}.${field}`, 'differ', `${path}.calls.${call.of}.${field}`);
 }
 
-function checkStage({ calls }: FlowTable, stage: FlowStage, at: string): Refused | null {
+function checkStage({ calls }: FlowTable, stage: FlowStage, at: string): ValidationFailure | null {
   const { call, reply, onOk, onDeclined } = stage;
   if (!call) {
     if (Object.keys(stage).some((field) => field !== 'reply' && field !== 'atRisk'))
       return refused('missing', `${at}.call`);
     return reply ? null : refused('missing', `${at}.reply`);
   }
-  const stranger = checkIds(call, new Set(Object.keys(calls)), 'call', `${at}.call`);
-  if (stranger) return stranger;
+  const unknownName = checkIds(call, new Set(Object.keys(calls)), 'call', `${at}.call`);
+  if (unknownName) return unknownName;
   if (!onOk) return refused('missing', `${at}.onOk`);
   if (!onDeclined && !call.every((name) => followsUp(calls[name]!)))
     return refused('missing', `${at}.onDeclined`);
   return 'timeout' in stage === 'onTimeout' in stage
     ? null
-    : contradiction(`${at}.timeout`, 'together', `${at}.onTimeout`);
+    : fieldConflict(`${at}.timeout`, 'together', `${at}.onTimeout`);
 }
 
-/** A call has the same result however often it is made, so a payment that enters a loop may never leave it. */
-function checkLoops({ stages, limit }: FlowTable, path: string): Refused | null {
+/** Rejects cycles: calls are idempotent, so a payment that enters a loop might never leave it. */
+function checkLoops({ stages, limit }: FlowTable, path: string): ValidationFailure | null {
   const cleared = new Set<string>();
-  const visit = (name: string, before: readonly string[]): Refused | null => {
+  const visit = (name: string, before: readonly string[]): ValidationFailure | null => {
     if (cleared.has(name)) return null;
     const trail = [...before, name];
     for (const field of TRANSITIONS) {
@@ -66,10 +66,13 @@ function checkLoops({ stages, limit }: FlowTable, path: string): Refused | null 
     cleared.add(name);
     return null;
   };
-  return Object.keys(stages).reduce<Refused | null>((loop, name) => loop ?? visit(name, []), null);
+  return Object.keys(stages).reduce<ValidationFailure | null>(
+    (loop, name) => loop ?? visit(name, []),
+    null,
+  );
 }
 
-export function checkFlow(table: FlowTable, path: string): Refused | null {
+export function checkFlow(table: FlowTable, path: string): ValidationFailure | null {
   const { calls, stages, start, limit, onCancel } = table;
   const checkTarget = (id: string | undefined, at: string) => checkName(stages, 'stage', id, at);
   const problem = [
@@ -83,13 +86,13 @@ export function checkFlow(table: FlowTable, path: string): Refused | null {
     ]),
   ].find(Boolean);
   if (problem) return problem;
-  const clash = (field: string, other: string): Refused =>
+  const clash = (field: string, other: string): ValidationFailure =>
     refused('contradicts', `${path}.${field}`, { with: `${path}.stages.${other}` });
-  // A payment that was cancelled before it arrived has no amount to call anybody with.
+  // A payment cancelled before it arrived has no amount, so its cancel stage cannot make calls.
   if (onCancel && stages[onCancel]!.call) return clash('onCancel', `${onCancel}.call`);
   if (limit && stages[limit.onExceeded]!.atRisk)
     return clash('limit.onExceeded', `${limit.onExceeded}.atRisk`);
   if (limit && !Object.values(stages).some(({ atRisk }) => atRisk))
-    return contradiction(`${path}.limit`, 'together', `${path}.stages.*.atRisk`);
+    return fieldConflict(`${path}.limit`, 'together', `${path}.stages.*.atRisk`);
   return checkLoops(table, path);
 }

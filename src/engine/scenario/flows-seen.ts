@@ -1,21 +1,21 @@
 /** The flows of a run at one moment, as plain data: each phone's latest operation, open calls, and the load. */
-import { accountOf } from '../data/account/record.ts';
-import type { Cleared } from '../data/clearing/record.ts';
-import { calleeOf, paymentsOf } from '../data/flow/record.ts';
-import { hasEnded } from '../data/flow/table.ts';
-import type { FlowCall, FlowTable } from '../data/flow/table.ts';
-import { KINDS } from '../data/index.ts';
-import { stepId } from '../data/record.ts';
+import { accountOf } from '../datatypes/account/record.ts';
+import type { Cleared } from '../datatypes/clearing/record.ts';
+import { calleeOf, paymentsOf } from '../datatypes/flow/record.ts';
+import { hasEnded } from '../datatypes/flow/table.ts';
+import type { FlowCall, FlowTable } from '../datatypes/flow/table.ts';
+import { KINDS } from '../datatypes/index.ts';
+import { stepId } from '../datatypes/record.ts';
 import type { OperationRecord } from '../history/history.ts';
-import type { Hop } from '../measure/ways.ts';
-import { wishOf } from '../model.ts';
+import type { ServiceCallHop } from '../measure/call-paths.ts';
+import { parentOperation } from '../model.ts';
 import type { ClientId, Content, HeldVersion, Key, Micros, OperationId } from '../model.ts';
-import type { Awaited } from '../protocol/record.ts';
+import type { AwaitedCalls } from '../protocol/record.ts';
 import type { Flows } from './flows.ts';
 import { kindsAmong } from './kinds.ts';
 import type { Simulation } from './simulation.ts';
 
-export interface TrailCall extends Omit<Hop, 'act'>, Pick<FlowCall, 'act' | 'of'> {
+export interface TrailCall extends Omit<ServiceCallHop, 'act'>, Pick<FlowCall, 'act' | 'of'> {
   /** In the flow's table. */
   readonly name: string;
   readonly amount: number;
@@ -50,7 +50,7 @@ export interface Link {
   /** Calls that have gone unanswered for a second or more. */
   readonly overdue: number;
   /** Null: the caller has none, or no leader. */
-  readonly breaker: Awaited['breaker'] | null;
+  readonly breaker: AwaitedCalls['breaker'] | null;
 }
 
 export interface FlowsSeen {
@@ -156,8 +156,10 @@ function linksOf(simulation: Simulation, flows: Flows, read: Reader, callers: re
         (call) => calleeOf(call, key).service,
       ),
     );
-    const isOverdue = ({ call }: Awaited['calls'][number]): boolean =>
-      flows.way(wishOf(call)).some((hop) => hop.call === call && now - hop.askedAt >= SECOND);
+    const isOverdue = ({ call }: AwaitedCalls['calls'][number]): boolean =>
+      flows
+        .way(parentOperation(call))
+        .some((hop) => hop.call === call && now - hop.askedAt >= SECOND);
     return read.ids.flatMap((callee): Link[] => {
       const awaited = flows.awaited(caller, callee);
       if (!callees.includes(callee) && !awaited?.calls.length) return [];

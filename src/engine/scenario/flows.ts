@@ -1,44 +1,44 @@
-/** What a run has where a wish passes through several services: phones that ask again, and the way of each wish. */
-import { KINDS } from '../data/index.ts';
+/** Support for operations that span several services: clients that poll for outcomes, and call tracking. */
+import { KINDS } from '../datatypes/index.ts';
 import type { History } from '../history/recorder.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Observer } from '../kernel/ports.ts';
-import { Ways } from '../measure/ways.ts';
-import type { Hop } from '../measure/ways.ts';
+import { CallPaths } from '../measure/call-paths.ts';
+import type { ServiceCallHop } from '../measure/call-paths.ts';
 import type { ClientId, OperationId } from '../model.ts';
 import { PROTOCOLS } from '../protocol/index.ts';
-import type { Awaited, RunningRecord } from '../protocol/record.ts';
+import type { AwaitedCalls, RunningRecord } from '../protocol/record.ts';
 import { CheckingClients } from '../workload/checks.ts';
-import type { Conduct, Inquiry } from '../workload/checks.ts';
-import type { ClientConfig, Clients } from '../workload/clients.ts';
-import { payeesOf } from './acts.ts';
+import type { PollingPolicy, Inquiry } from '../workload/checks.ts';
+import type { ClientConfig, SimulatedClients } from '../workload/clients.ts';
+import { payeesOf } from './key-operations.ts';
 import { flowsSeen } from './flows-seen.ts';
 import type { FlowsSeen } from './flows-seen.ts';
 import { kindsAmong } from './kinds.ts';
-import { paymentsSeen } from './payments-seen.ts';
-import type { PaymentsSeen } from './payments-seen.ts';
+import { paymentsViewOf } from './payments-view.ts';
+import type { PaymentsView } from './payments-view.ts';
 import type { Simulation } from './simulation.ts';
 import type { Scenario, ServiceSettings } from './types.ts';
 
 export interface Flows {
-  /** The calls that a wish has led to, in the order of asking. */
-  readonly way: (wish: OperationId) => readonly Hop[];
-  /** What a phone has learned of a wish that was Pending; undefined: it never was. */
-  readonly inquiry: (wish: OperationId) => Inquiry | undefined;
-  /** What the newest leader of the service `caller` waits for from `callee`; null: it has no leader. */
-  readonly awaited: (caller: string, callee: string) => Awaited | null;
+  /** The calls made for a client operation, in order. */
+  readonly way: (operation: OperationId) => readonly ServiceCallHop[];
+  /** What the client has learned about a pending operation; undefined if it was never pending. */
+  readonly inquiry: (operation: OperationId) => Inquiry | undefined;
+  /** The pending calls from the newest leader of `caller` to `callee`; null if there is no leader. */
+  readonly awaited: (caller: string, callee: string) => AwaitedCalls | null;
   /** A client for each status check of the last second. */
   readonly checking: () => readonly ClientId[];
   /** What the page shows of the flows at a service, and of those that call it. */
   readonly seen: (service: string) => FlowsSeen;
   /** Payments between banks, with the audit of their money; null: there is no switch. The page uses `seen`. */
-  readonly payments: () => PaymentsSeen | null;
+  readonly payments: () => PaymentsView | null;
 }
 
 const kindsOf = kindsAmong(KINDS);
 const RECORDS: Readonly<Record<string, RunningRecord>> = PROTOCOLS;
 
-function conductOf(service: ServiceSettings): Conduct {
+function conductOf(service: ServiceSettings): PollingPolicy {
   const kindOf = kindsOf(service);
   return {
     checks: service.checks,
@@ -48,25 +48,25 @@ function conductOf(service: ServiceSettings): Conduct {
   };
 }
 
-/** The people and the observers of such a run; null: no service calls another. */
+/** Creates the clients and observers for a run with service-to-service calls; null if it has none. */
 export function flowing(
   { services }: Scenario,
   configs: readonly ClientConfig[],
   history?: History,
-): { readonly clients: Clients; readonly observers: readonly Observer[] } | null {
+): { readonly clients: SimulatedClients; readonly observers: readonly Observer[] } | null {
   if (Object.values(services).every((service) => payeesOf(service).length === 0)) return null;
   const conducts = new Map(Object.entries(services).map(([id, one]) => [id, conductOf(one)]));
   const own = configs.map(({ service }) => conducts.get(service)!);
-  return { clients: new CheckingClients(configs, own, history), observers: [new Ways()] };
+  return { clients: new CheckingClients(configs, own, history), observers: [new CallPaths()] };
 }
 
 export function flowsOf(simulation: Simulation, kernel: Kernel): Flows | null {
   const { clients, observers, replicas } = kernel;
-  const ways = observers.find((observer) => observer instanceof Ways);
-  if (!ways || !(clients instanceof CheckingClients)) return null;
+  const callPaths = observers.find((observer) => observer instanceof CallPaths);
+  if (!callPaths || !(clients instanceof CheckingClients)) return null;
   const flows: Flows = {
-    way: (wish) => ways.of(wish),
-    inquiry: (wish) => clients.inquiry(wish),
+    way: (operation) => callPaths.of(operation),
+    inquiry: (operation) => clients.inquiry(operation),
     awaited: (caller, callee) => {
       const index = Object.keys(simulation.scenario.services).indexOf(caller);
       const termOf = (slot: number): number => simulation.facts(slot)!.term;
@@ -81,7 +81,7 @@ export function flowsOf(simulation: Simulation, kernel: Kernel): Flows | null {
     },
     checking: () => clients.checking(simulation.now),
     seen: (service) => flowsSeen(simulation, flows, service),
-    payments: () => paymentsSeen(simulation, flows),
+    payments: () => paymentsViewOf(simulation, flows),
   };
   return flows;
 }

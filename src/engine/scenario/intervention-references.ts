@@ -1,21 +1,21 @@
-/** What interventions may name and say, beyond their shape. */
-import { checkIds, contradiction, unknown } from '../format/checks.ts';
-import type { Refused } from '../format/checks.ts';
-import { LIMITS } from '../format/limits.ts';
-import { refused } from '../format/problem.ts';
-import { checkChange, needsLog, tellsNumbers } from './acts.ts';
-import type { Names } from './names.ts';
+/** Validates the references and values in interventions. */
+import { checkIds, fieldConflict, unknown } from '../validation/checks.ts';
+import type { ValidationFailure } from '../validation/checks.ts';
+import { LIMITS } from '../validation/limits.ts';
+import { refused } from '../validation/problem.ts';
+import { checkChange, needsLog, holdsOnlyNumbers } from './key-operations.ts';
+import type { ScenarioIds } from './names.ts';
 import { parseSetPath, SHARES } from './set-path.ts';
 import type { SetWhat } from './set-path.ts';
 import type { Intervention, MessageName, Scenario } from './types.ts';
 
-/** Of a timeline, or of the acts of a run: the first that names what is not there. */
+/** Returns the first problem in a timeline or a run's interventions; null if all are valid. */
 export function checkInterventions(
   interventions: readonly Intervention[],
   list: string,
   scenario: Scenario,
-  names: Names,
-): Refused | null {
+  names: ScenarioIds,
+): ValidationFailure | null {
   for (const [index, intervention] of interventions.entries()) {
     const problem = checkIntervention(intervention, `${list}.${index}`, scenario, names);
     if (problem) return problem;
@@ -27,12 +27,12 @@ function checkIntervention(
   act: Intervention,
   path: string,
   scenario: Scenario,
-  names: Names,
-): Refused | null {
+  names: ScenarioIds,
+): ValidationFailure | null {
   switch (act.kind) {
     case 'cut':
       if (act.where && act.where.length !== act.fibres.length) {
-        return contradiction(`${path}.where`, 'lengths', `${path}.fibres`);
+        return fieldConflict(`${path}.where`, 'lengths', `${path}.fibres`);
       }
       return checkIds(act.fibres, names.fibres, 'fibre', `${path}.fibres`);
     case 'heal':
@@ -67,18 +67,19 @@ function checkIntervention(
   }
 }
 
-/** Each a pair of two hosts, and none named twice. */
+/** Checks that each pair names two different known hosts and occurs only once. */
 function checkPairs(
   pairs: readonly (readonly [string, string])[],
-  names: Names,
+  names: ScenarioIds,
   path: string,
-): Refused | null {
+): ValidationFailure | null {
   const seen = new Set<string>();
   for (const [index, pair] of pairs.entries()) {
-    const stranger = pair.findIndex((host) => !names.hosts.has(host));
-    if (stranger >= 0) return unknown('host', pair[stranger]!, `${path}.${index}.${stranger}`);
+    const unknownHost = pair.findIndex((host) => !names.hosts.has(host));
+    if (unknownHost >= 0)
+      return unknown('host', pair[unknownHost]!, `${path}.${index}.${unknownHost}`);
     const [from, to] = pair;
-    if (from === to) return contradiction(`${path}.${index}.1`, 'same', `${path}.${index}.0`);
+    if (from === to) return fieldConflict(`${path}.${index}.1`, 'same', `${path}.${index}.0`);
     const name = `${from}+${to}`;
     if (seen.has(name)) return refused('duplicate', `${path}.${index}`, { id: `${from} ${to}` });
     seen.add(name);
@@ -89,8 +90,8 @@ function checkPairs(
 function checkMessage(
   { between, serves }: MessageName,
   path: string,
-  names: Names,
-): Refused | null {
+  names: ScenarioIds,
+): ValidationFailure | null {
   if (serves && !names.clients.has(serves.client)) {
     return unknown('client', serves.client, `${path}.serves.client`);
   }
@@ -99,9 +100,9 @@ function checkMessage(
 
 function checkSet(
   { path: field, value }: Extract<Intervention, { kind: 'set' }>,
-  names: Names,
+  names: ScenarioIds,
   path: string,
-): Refused | null {
+): ValidationFailure | null {
   const target = parseSetPath(field);
   if (target === null) {
     const parameters = { expected: 'set-path', received: JSON.stringify(field) };
@@ -119,8 +120,8 @@ function checkClientAct(
   act: Extract<Intervention, { kind: 'invoke' | 'move' | 'answer' }>,
   path: string,
   scenario: Scenario,
-  names: Names,
-): Refused | null {
+  names: ScenarioIds,
+): ValidationFailure | null {
   const client = names.clients.get(act.client);
   if (client === undefined) return unknown('client', act.client, `${path}.client`);
   const service = scenario.services[client.service];
@@ -130,9 +131,9 @@ function checkClientAct(
       : unknown('service-host', act.host, `${path}.host`);
   }
   if (act.kind === 'answer') {
-    return act.tells === undefined || (service && tellsNumbers(service))
+    return act.tells === undefined || (service && holdsOnlyNumbers(service))
       ? null
-      : contradiction(`${path}.tells`, 'either', `services.${client.service}.keys`);
+      : fieldConflict(`${path}.tells`, 'either', `services.${client.service}.keys`);
   }
   const asked = act.act;
   if (!service || !Object.hasOwn(service.initial, asked.key))
@@ -141,7 +142,7 @@ function checkClientAct(
   return checkChange(service, asked.key, asked.change, `${path}.act.change`);
 }
 
-/** A code of what a setting takes, for who wrote another; null = it fits. */
+/** Returns a code for what the setting expects if `value` is invalid; null if it is valid. */
 function misfit(what: SetWhat, value: number): string | null {
   if (what === 'loss') {
     const isShare = value >= 0 && value <= 1 && Math.round(value * SHARES) / SHARES === value;
@@ -157,9 +158,9 @@ function misfit(what: SetWhat, value: number): string | null {
         : 'µs';
 }
 
-/** What keeps each change by itself keeps its log. */
-function checkSwitch({ services }: Scenario, id: string, path: string): Refused | null {
+/** Checks that the service exists and can switch mode. Data that records each change needs a log, so it cannot. */
+function checkSwitch({ services }: Scenario, id: string, path: string): ValidationFailure | null {
   const service = services[id];
   if (!service) return unknown('service', id, path);
-  return needsLog(service) ? contradiction(path, 'either', `services.${id}.keys`) : null;
+  return needsLog(service) ? fieldConflict(path, 'either', `services.${id}.keys`) : null;
 }

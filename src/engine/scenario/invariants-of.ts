@@ -1,13 +1,13 @@
-/** The invariants of a run: whether each was owed, and how often it was breached. */
-import { undoesCredit } from '../data/flow/table.ts';
-import { KINDS } from '../data/index.ts';
+/** Evaluates a run's invariants: whether each was guaranteed, and how often it was breached. */
+import { undoesCredit } from '../datatypes/flow/table.ts';
+import { KINDS } from '../datatypes/index.ts';
 import { breaches } from '../measure/invariants.ts';
 import type { InvariantName } from '../measure/invariants.ts';
 import type { Measures } from '../measure/measures.ts';
-import { olderThanTold } from '../measure/read-back.ts';
+import { countOlderThanStated } from '../measure/read-back.ts';
 import type { Audit } from './audit.ts';
 import { kindsAmong } from './kinds.ts';
-import { copiesOf } from './ladder.ts';
+import { convergenceStatusOf } from './run-report.ts';
 import { missingIn } from './missing.ts';
 import { isPromised } from './promised.ts';
 import type { Simulation } from './simulation.ts';
@@ -20,7 +20,7 @@ export interface InvariantResult {
 
 const kindsOf = kindsAmong(KINDS);
 
-/** By how much registers that hold an amount were below zero at worst, as their clients saw them. */
+/** The sum over all numeric registers of their worst value below zero, as seen by clients. */
 function registersBelowZero({ history, scenario }: Simulation): number {
   const lowest = new Map<string, number>();
   for (const { service, op, data, seen } of history) {
@@ -33,8 +33,8 @@ function registersBelowZero({ history, scenario }: Simulation): number {
 }
 
 /**
- * Those that the scenario lists. With an `audit`, which a run with accounts needs, also the two that banks owe
- * whatever it lists: no money is made or lost, and no account is overdrawn unless a saga pays into it.
+ * Evaluates the scenario's listed invariants. With an `audit` (required if there are accounts), adds
+ * `money-conserved` and `not-below-zero`; the latter is not guaranteed if there is a saga.
  */
 export function invariantsOf(
   simulation: Simulation,
@@ -42,8 +42,8 @@ export function invariantsOf(
   audit: Audit | null,
 ): readonly InvariantResult[] {
   const { invariants: listed = [], services } = simulation.scenario;
-  const { due } = copiesOf(simulation, measures, simulation.now);
-  // Where anything merges, the measures have seen the accounts, too.
+  const { due } = convergenceStatusOf(simulation, measures, simulation.now);
+  // If the scenario has CRDTs, the measures already include the accounts.
   const belowZero = (measures.belowZero ?? audit?.belowZero ?? 0) + registersBelowZero(simulation);
   const count = (name: InvariantName): number =>
     breaches(
@@ -51,7 +51,7 @@ export function invariantsOf(
       { ...measures, belowZero },
       due,
       () => missingIn(simulation),
-      () => olderThanTold(simulation.history),
+      () => countOlderThanStated(simulation.history),
       () => audit?.money()?.made ?? 0,
     );
   const own = listed.map((invariant) => ({

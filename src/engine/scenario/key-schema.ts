@@ -1,32 +1,32 @@
-/** What a scenario says of a group of keys: their kind of data, and its options. */
+/** A scenario's settings for a group of keys: their data type and its options. */
 import * as v from 'valibot';
-import { UNITS } from '../data/board/units.ts';
-import type { Unit } from '../data/board/units.ts';
-import type { FlowTable } from '../data/flow/table.ts';
-import { KINDS } from '../data/index.ts';
-import type { KindName } from '../data/index.ts';
-import { integer, key, list, micros, timer, word } from '../format/fields.ts';
-import { LIMITS } from '../format/limits.ts';
+import { UNITS } from '../datatypes/board/units.ts';
+import type { ValueUnit } from '../datatypes/board/units.ts';
+import type { FlowTable } from '../datatypes/flow/table.ts';
+import { KINDS } from '../datatypes/index.ts';
+import type { KindName } from '../datatypes/index.ts';
+import { integer, key, listSchema, micros, timer, word } from '../validation/fields.ts';
+import { LIMITS } from '../validation/limits.ts';
 import { STEPS } from '../model.ts';
 import type { Micros } from '../model.ts';
 
 export interface KeySettings {
   kind: KindName;
   /**
-   * Two versions that know nothing of each other: the later write wins (default), the kind merges them,
-   * both stay until somebody writes the next, or the greater number wins.
+   * How concurrent versions are resolved: the later write wins (default), the data type merges them, both stay as
+   * siblings until the next write, or the greater number wins.
    */
   join?: 'last-writer' | 'merge' | 'siblings' | 'greatest';
-  /** What its number counts; absent: a number and no more. */
-  unit?: Unit;
+  /** The unit of the value. Absent for a plain number. */
+  unit?: ValueUnit;
   /**
-   * Rupees that are approved without asking anybody. Of a `ledger` that merges: by each copy, until all have
-   * confirmed them; `share`: its part of the balance; absent: any. Of a `terminal`: in one sale; default 500.
+   * Rupees approved without coordination. For a merging `ledger`: per replica until all confirm (`share`: its part
+   * of the balance; absent: no limit). For a `terminal`: per sale, default 500.
    */
   limit?: number | 'share';
-  /** Of `clearing`: from one batch to the next; default half an hour. */
+  /** For `clearing`: the batch interval. Default: half an hour. */
   every?: Micros;
-  /** Of the kind `flow`, which needs it. */
+  /** Required for the kind `flow`. */
   flow?: FlowTable;
 }
 
@@ -40,13 +40,15 @@ const call = v.strictObject({
 });
 
 const stage = v.strictObject({
-  call: v.exactOptional(list(word, STEPS, 1)),
+  call: v.exactOptional(listSchema(word, STEPS, 1)),
   onOk: v.exactOptional(word),
   onDeclined: v.exactOptional(word),
   onOverload: v.exactOptional(word),
   onTimeout: v.exactOptional(word),
   timeout: v.exactOptional(timer),
-  backoff: v.exactOptional(list(micros(LIMITS.checkPauseMin, LIMITS.timer), LIMITS.backoff, 1)),
+  backoff: v.exactOptional(
+    listSchema(micros(LIMITS.checkPauseMin, LIMITS.timer), LIMITS.backoff, 1),
+  ),
   reply: v.exactOptional(v.picklist(['ok', 'insufficient', 'returned', 'partition-limit'])),
   atRisk: v.exactOptional(v.boolean()),
 });
@@ -55,7 +57,7 @@ const amount = v.exactOptional(integer(0, LIMITS.money));
 
 const flowTable = v.strictObject({
   request: v.picklist(['pay', 'pay-to']),
-  // The position of a call is part of its idempotency key, which has room for so many.
+  // A call's position is part of its idempotency key, which has room for `STEPS` calls.
   calls: v.pipe(v.record(word, call), v.maxEntries(STEPS)),
   start: word,
   stages: v.pipe(v.record(word, stage), v.maxEntries(LIMITS.stages)),

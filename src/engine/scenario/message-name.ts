@@ -1,12 +1,15 @@
-/** The name of a message that is on its way: how an act of a hand calls it. */
+/** Names in-flight messages, so that an intervention can refer to one. */
 import type { Kernel } from '../kernel/kernel.ts';
-import { isRelayed } from '../kernel/letters.ts';
+import { isRelayed } from '../kernel/envelopes.ts';
 import type { Flight, ReplicaView } from '../kernel/ports.ts';
 import { clientOf, ordinalOf } from '../model.ts';
 import type { Faults } from './simulation.ts';
 import type { MessageName, Scenario } from './types.ts';
 
-export interface Named extends Pick<Flight, 'id' | 'from' | 'to' | 'messageClass' | 'serves'> {
+export interface InFlightMessage extends Pick<
+  Flight,
+  'id' | 'from' | 'to' | 'messageClass' | 'serves'
+> {
   readonly relayed: boolean;
 }
 
@@ -16,8 +19,8 @@ interface Running {
   flights(recentDeaths: number): readonly Flight[];
 }
 
-/** Every message that is on its way now, or waits. */
-export const onTheWay = (running: Running): readonly Named[] =>
+/** All messages that are in flight or waiting now. */
+export const messagesInFlight = (running: Running): readonly InFlightMessage[] =>
   running
     .flights(0)
     .filter(({ fate, sentAt }) => fate !== 'died' && sentAt <= running.now)
@@ -26,10 +29,10 @@ export const onTheWay = (running: Running): readonly Named[] =>
       return { id, from, to, messageClass, serves, relayed: isRelayed(flight, running.replicas) };
     });
 
-/** All of its name but which of several alike it is. */
+/** A message's name without `nth`, its index among identical messages. */
 export function kindOfMessage(
   { services, clients }: Pick<Scenario, 'services' | 'clients'>,
-  { from, to, messageClass, relayed, serves }: Omit<Named, 'id'>,
+  { from, to, messageClass, relayed, serves }: Omit<InFlightMessage, 'id'>,
 ): MessageName {
   const hosts = Object.values(services).flatMap((service) => service.hosts);
   const client = serves === 0 ? undefined : clients[clientOf(serves)]?.id;
@@ -41,15 +44,15 @@ export function kindOfMessage(
   };
 }
 
-/** `all` are on their way at that moment, this one among them. */
+/** A message's full name. `all` lists the messages in flight, including this one. */
 export function nameOfMessage(
   scenario: Pick<Scenario, 'services' | 'clients'>,
-  message: Named,
-  all: readonly Named[],
+  message: InFlightMessage,
+  all: readonly InFlightMessage[],
 ): MessageName {
   const name = kindOfMessage(scenario, message);
   const written = JSON.stringify(name);
-  const isAlike = (one: Named): boolean =>
+  const isAlike = (one: InFlightMessage): boolean =>
     one.serves === message.serves &&
     one.messageClass === message.messageClass &&
     JSON.stringify(kindOfMessage(scenario, one)) === written;
@@ -57,12 +60,12 @@ export function nameOfMessage(
   return nth > 0 ? { ...name, nth } : name;
 }
 
-/** Which messages hands hold, and which acts met none. */
+/** The messages held by interventions, and the message interventions that matched nothing. */
 export function messageFaults(scenario: Scenario, kernel: Kernel): Pick<Faults, 'messages'> {
   const { touched } = kernel;
   if (!touched?.any) return {};
   const { inVain } = touched;
-  const flights = onTheWay(kernel);
+  const flights = messagesInFlight(kernel);
   const held = flights.filter((flight) => touched.holds(flight));
   const named = held.map((flight) => [flight.id, nameOfMessage(scenario, flight, flights)]);
   if (held.length + inVain.length === 0) return {};

@@ -1,6 +1,6 @@
 /**
- * Runs of released engines that are no longer valid as written. Before revision 5, `shares` could be left at
- * last write wins; such keys now merge. A scenario by itself has no revision, and is refused as new input is.
+ * Migrates runs from older engine revisions. Before revision 5, `shares` keys could use last-write-wins; now they
+ * must merge. A bare scenario has no revision, so it is not migrated.
  */
 import { builtIn } from './library/index.ts';
 import { STRATEGY } from './strategies.ts';
@@ -8,14 +8,14 @@ import { STRATEGY } from './strategies.ts';
 const SHARES_MERGE_SINCE = 5;
 
 type Fields = Readonly<Record<string, unknown>>;
-/** `kind` and `join` of each group of keys, by its path. */
+/** The `kind` and `join` of each key group, by setting path. */
 type Groups = ReadonlyMap<string, Fields>;
 
 const isFields = (value: unknown): value is Fields =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 const fieldsOf = (value: unknown): Fields => (isFields(value) ? value : {});
 
-/** Takes a run that is not validated yet, and returns that very object if it needs no migration. */
+/** Migrates an unvalidated run. Returns the same object if it needs no migration. */
 export function migratedRun<Written>(written: Written): Written {
   const { engineRevision, scenario: given, settings } = fieldsOf(written);
   if (typeof engineRevision !== 'number' || engineRevision >= SHARES_MERGE_SINCE) return written;
@@ -44,7 +44,7 @@ function migratedScenario(old: Fields): Fields {
   return { ...old, services, ...(strategies !== undefined && { strategies }) };
 }
 
-/** The same object if no value changes. */
+/** Maps an object's values. Returns the same object if none changes. */
 function mapped(fields: unknown, change: (value: unknown) => unknown): unknown {
   if (!isFields(fields)) return fields;
   const entries = Object.entries(fields).map(([name, value]) => [name, change(value)] as const);
@@ -57,8 +57,8 @@ const isUnmerged = (group: Fields): boolean =>
   group['kind'] === 'shares' && joinOf(group) === 'last-writer';
 
 /**
- * Settings that were applied to `was` and now are to `is`, followed by the `join` of every group that needs one:
- * shares merge, and what a setting turns into another kind keeps the join that it had.
+ * Appends the `join` settings needed now that `settings` apply to `is` instead of `was`: shares must merge, and a
+ * group changed to another kind keeps its old join.
  */
 function withJoins(settings: unknown, was: Groups, is: Groups): unknown {
   if (!Array.isArray(settings)) return settings;

@@ -1,23 +1,29 @@
-/** What became of confirmed changes of data that merges, as the kinds of data judge it. */
-import { KINDS } from '../data/index.ts';
-import type { Asked, Kind } from '../data/record.ts';
+/** Counts acknowledged CRDT updates that replicas are missing, using each data type's own check. */
+import { KINDS } from '../datatypes/index.ts';
+import type { RequestedChange, Kind } from '../datatypes/record.ts';
 import type { Measurer } from '../measure/measurer.ts';
-import { measuresOf } from '../measure/part.ts';
-import type { Part } from '../measure/part.ts';
+import { measureKeySubset } from '../measure/key-subset.ts';
+import type { KeySubset } from '../measure/key-subset.ts';
 import type { Content } from '../model.ts';
 import { kindsAmong } from './kinds.ts';
-import type { Measures, Simulation } from './simulation.ts';
+import { releasedBill } from './deprecated-bill.ts';
+import type { PartMeasures } from './deprecated-bill.ts';
+import type { Simulation } from './simulation.ts';
 
 const kindsOf = kindsAmong(KINDS);
 type Join = NonNullable<Kind['join']>;
 
-type Kept = Pick<Simulation, 'scenario' | 'history' | 'replicas' | 'held' | 'begins'>;
+type RunSource = Pick<Simulation, 'scenario' | 'history' | 'replicas' | 'held' | 'begins'>;
 
-/** Of each key that merges: what became of its confirmed changes, as told by what these copies hold. */
+/** For each CRDT key, calls `combine` on the replicas' contents to count missing acknowledged updates. */
 function lacking(
-  simulation: Kept,
-  told: (contents: readonly Content[], join: Join, missing: (content: Content) => number) => number,
-  part?: Part,
+  simulation: RunSource,
+  combine: (
+    contents: readonly Content[],
+    join: Join,
+    missing: (content: Content) => number,
+  ) => number,
+  part?: KeySubset,
 ): readonly number[] {
   const { scenario, history, replicas } = simulation;
   const services = Object.entries(scenario.services);
@@ -29,26 +35,26 @@ function lacking(
       if (!join || !missing || (part && !(part.service === service && part.has(key)))) return 0;
       const asked = history
         .filter((one) => one.op.key === key && one.service === service)
-        .flatMap(({ id, op, outcome, invokedAt: from, finishedAt: to }): Asked[] =>
+        .flatMap(({ id, op, outcome, invokedAt: from, finishedAt: to }): RequestedChange[] =>
           op.f === 'update' ? [{ id, change: op.change, outcome, from, to }] : [],
         );
       const first = simulation.begins(service, key);
       const held = slots
         .filter(({ protocol, state }) => protocol.responsible(state!, key))
         .map(({ slot }) => simulation.held(slot, key)!);
-      return told(held, join, (content) => missing(content, asked, first));
+      return combine(held, join, (content) => missing(content, asked, first));
     });
   });
 }
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((all, each) => all + each, 0);
 
-/** Confirmed changes that the copy which lacks most of them does not have, all keys that merge together. */
-export const missingIn = (simulation: Kept): number =>
+/** Acknowledged updates missing from the worst replica of each CRDT key, summed over all keys. */
+export const missingIn = (simulation: RunSource): number =>
   sum(lacking(simulation, (held, _, missing) => Math.max(0, ...held.map(missing))));
 
-/** Confirmed changes that all copies together do not have: no repair brings them back. `part`: of these keys. */
-export const lostIn = (simulation: Kept, part?: Part): number =>
+/** Acknowledged CRDT updates that no replica has, so no repair can restore them. `part` limits the keys. */
+export const lostIn = (simulation: RunSource, part?: KeySubset): number =>
   sum(
     lacking(
       simulation,
@@ -59,24 +65,25 @@ export const lostIn = (simulation: Kept, part?: Part): number =>
 
 /** The measures of some keys, with what is lost of them. */
 export const measuresIn = (
-  simulation: Kept & Pick<Simulation, 'now'>,
+  simulation: RunSource & Pick<Simulation, 'now'>,
   measurer: Measurer,
-  part: Part,
-): Measures => {
-  const measures = measuresOf(measurer, simulation.now, part);
+  part: KeySubset,
+): PartMeasures => {
+  const measures = measureKeySubset(measurer, simulation.now, part);
   const { services } = simulation.scenario;
   const kindOf = kindsOf(services[part.service]!);
-  // What merges, or keeps each change by itself, is no register: nobody has judged an order of its answers.
-  const isUnjudged =
-    part.isBilled === true &&
+  // CRDTs and data that records each change are not checked for linearizability.
+  const isUnchecked =
+    (part.hasFrontServices ?? part.isBilled ?? false) &&
     Object.keys(services[part.service]!.initial).some(
       (key) => kindOf(key).join ?? kindOf(key).told,
     );
-  // Where nothing merges there is no such measure.
+  // `unlike` is defined only if the scenario has CRDTs.
   const merges = measures.unlike !== undefined;
   return {
     ...measures,
     ...(merges && { lost: lostIn(simulation, part) }),
-    ...(isUnjudged && { verdict: 'unknown' as const }),
+    ...(isUnchecked && { verdict: 'unknown' as const }),
+    ...(part.isBilled && { bill: releasedBill(simulation, part.service) }),
   };
 };

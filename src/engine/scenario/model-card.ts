@@ -1,66 +1,65 @@
 /**
- * What a scenario really runs with, for people who ask: each service with its complete
- * configuration, and the delays that the network is given. Read from what composition executes,
- * never typed by hand.
+ * The model card: each service's full configuration and the network's delays, derived from what the simulation
+ * actually runs.
  */
 import { expected } from '../kernel/delay.ts';
 import type { Micros } from '../model.ts';
-import { groundOf } from './ground.ts';
+import { protocolSetup } from './protocol-setup.ts';
 import { builtIn } from './library/index.ts';
-import { wholeParts } from './parts.ts';
+import { fullEngineParts } from './parts.ts';
 import { protocolNamed } from './plain-parts.ts';
 import { resolveServices } from './presets.ts';
-import type { Latency, Mode, Scenario } from './types.ts';
+import type { LatencySpec, Mode, Scenario } from './types.ts';
 
 export interface ServiceModel {
   readonly id: string;
   readonly mode: Mode;
   readonly copies: number;
   readonly protocol: string;
-  /** As the protocol's replicas are given it; their pasts may differ. */
+  /** The first replica's configuration. The others differ only in initial state. */
   readonly config: object;
-  /** How long what is acknowledged may wait for the disk; 0 = it is there before. */
+  /** How long an acknowledged write may stay unsynced; 0 if it is synced first. */
   readonly syncInterval: Micros;
 }
 
-/** From the least to the most a delay can be; `most` is null where it has no bound. */
-export interface Span {
+/** The minimum and maximum of a delay. `most` is null if it is unbounded. */
+export interface DelayRange {
   readonly least: Micros;
   readonly most: Micros | null;
 }
 
 export interface ModelCard {
   readonly services: readonly ServiceModel[];
-  /** One way, along the shortest route, over all pairs of places with a replica. */
-  readonly pairs: Span | null;
-  readonly cables: Span | null;
-  readonly access: Span | null;
-  readonly deadline: Span | null;
-  readonly disk: Span | null;
+  /** One-way shortest-route delay over all pairs of sites with a host. */
+  readonly pairs: DelayRange | null;
+  readonly cables: DelayRange | null;
+  readonly access: DelayRange | null;
+  readonly deadline: DelayRange | null;
+  readonly disk: DelayRange | null;
   readonly detectionDelay: Micros;
-  /** Greatest loss of any cable, 0..1. */
+  /** The highest loss rate of any link, from 0 to 1. */
   readonly loss: number;
-  /** The pair delays are those the source tells: the network is a built-in one, unchanged. */
+  /** True if the links are those of the built-in `mumbai` scenario, unchanged. */
   readonly fromEpisode: boolean;
   /** The cables are those of the map of India, unchanged. */
   readonly hasIndiaCables: boolean;
 }
 
-export function modelCard(scenario: Scenario): ModelCard {
+export function scenarioModelCard(scenario: Scenario): ModelCard {
   const services = resolveServices(scenario).map((service): ServiceModel => {
     const { id, mode, protocol, hosts } = service;
-    const { configs, syncInterval } = protocolNamed(wholeParts, protocol).build(
-      groundOf(service, scenario),
+    const { configs, syncInterval } = protocolNamed(fullEngineParts, protocol).build(
+      protocolSetup(service, scenario),
     );
     return { id, mode, copies: hosts.length, protocol, config: configs[0]!, syncInterval };
   });
   const deadlines = scenario.clients.map(({ deadline }) => ({ least: deadline, most: deadline }));
-  const disks = scenario.hosts.flatMap(({ disk }) => (disk ? [spanOf(disk)] : []));
+  const disks = scenario.hosts.flatMap(({ disk }) => (disk ? [delayRangeOf(disk)] : []));
   return {
     services,
     pairs: pairSpan(scenario),
-    cables: widest(scenario.fibres.map(({ latency }) => spanOf(latency))),
-    access: widest(scenario.clients.map(({ access }) => spanOf(access))),
+    cables: widest(scenario.fibres.map(({ latency }) => delayRangeOf(latency))),
+    access: widest(scenario.clients.map(({ access }) => delayRangeOf(access))),
     deadline: widest(deadlines),
     disk: widest(disks),
     detectionDelay: scenario.detectionDelay,
@@ -70,8 +69,7 @@ export function modelCard(scenario: Scenario): ModelCard {
   };
 }
 
-/** The least and the most that a delay can take. */
-export function spanOf(latency: Latency): Span {
+export function delayRangeOf(latency: LatencySpec): DelayRange {
   switch (latency.kind) {
     case 'constant':
       return { least: latency.micros, most: latency.micros };
@@ -83,11 +81,11 @@ export function spanOf(latency: Latency): Span {
       return { least: latency.scale, most: null };
     case 'mixture':
     default:
-      return widest(latency.parts.map(({ of }) => spanOf(of))) ?? { least: 0, most: null };
+      return widest(latency.parts.map(({ of }) => delayRangeOf(of))) ?? { least: 0, most: null };
   }
 }
 
-function widest(spans: readonly Span[]): Span | null {
+function widest(spans: readonly DelayRange[]): DelayRange | null {
   if (spans.length === 0) return null;
   const most = spans.some((span) => span.most === null)
     ? null
@@ -95,37 +93,40 @@ function widest(spans: readonly Span[]): Span | null {
   return { least: Math.min(...spans.map(({ least }) => least)), most };
 }
 
-interface Way extends Span {
-  /** What routing goes by. */
+interface RouteDelay extends DelayRange {
+  /** Expected latency, which routing minimizes. */
   readonly cost: number;
 }
 
-function joined(first: Way, second: Way): Way {
+function joined(first: RouteDelay, second: RouteDelay): RouteDelay {
   const most = first.most === null || second.most === null ? null : first.most + second.most;
   return { cost: first.cost + second.cost, least: first.least + second.least, most };
 }
 
-/** The routes that messages take between places with a host while nothing is cut. */
-function pairSpan({ sites, fibres, hosts }: Scenario): Span | null {
-  const ways = new Map<string, Way>();
-  const offer = (a: string, b: string, way: Way): void => {
+/** The delay range of the shortest routes between sites with a host, with no links cut. */
+function pairSpan({ sites, fibres, hosts }: Scenario): DelayRange | null {
+  const routes = new Map<string, RouteDelay>();
+  const offer = (a: string, b: string, route: RouteDelay): void => {
     const pair = JSON.stringify([a, b]);
-    if (way.cost < (ways.get(pair)?.cost ?? Infinity)) ways.set(pair, way);
+    if (route.cost < (routes.get(pair)?.cost ?? Infinity)) routes.set(pair, route);
   };
-  const wayOf = (a: string, b: string): Way | undefined => ways.get(JSON.stringify([a, b]));
+  const routeOf = (a: string, b: string): RouteDelay | undefined =>
+    routes.get(JSON.stringify([a, b]));
   for (const { a, b, latency } of fibres) {
-    const way = { ...spanOf(latency), cost: expected(latency) };
-    offer(a, b, way);
-    offer(b, a, way);
+    const route = { ...delayRangeOf(latency), cost: expected(latency) };
+    offer(a, b, route);
+    offer(b, a, route);
   }
   for (const { id: via } of sites) {
     for (const { id: a } of sites) {
       for (const { id: b } of sites) {
-        const [first, second] = [wayOf(a, via), wayOf(via, b)];
+        const [first, second] = [routeOf(a, via), routeOf(via, b)];
         if (first && second && a !== b) offer(a, b, joined(first, second));
       }
     }
   }
   const places = [...new Set(hosts.map(({ site }) => site))];
-  return widest(places.flatMap((a) => places.flatMap((b) => (a === b ? [] : (wayOf(a, b) ?? [])))));
+  return widest(
+    places.flatMap((a) => places.flatMap((b) => (a === b ? [] : (routeOf(a, b) ?? [])))),
+  );
 }

@@ -1,16 +1,16 @@
-/** Where the money is: what banks have posted for each payment, beside how far the service between them says it is. */
-import { KINDS } from '../data/index.ts';
-import { accountOf, spentOfCancelled } from '../data/account/record.ts';
-import type { Posting } from '../data/account/record.ts';
-import { paymentsOf } from '../data/flow/record.ts';
-import type { Payment } from '../data/flow/record.ts';
-import { hasEnded } from '../data/flow/table.ts';
-import { isOver } from '../data/flow/tables.ts';
-import type { SwitchStage } from '../data/flow/tables.ts';
-import { stepId } from '../data/record.ts';
-import type { Kind } from '../data/record.ts';
+/** Accounts for all money, by comparing the banks' postings with each payment's stage at the switch. */
+import { KINDS } from '../datatypes/index.ts';
+import { accountOf, spentOfCancelled } from '../datatypes/account/record.ts';
+import type { Posting } from '../datatypes/account/record.ts';
+import { paymentsOf } from '../datatypes/flow/record.ts';
+import type { Payment } from '../datatypes/flow/record.ts';
+import { hasEnded } from '../datatypes/flow/table.ts';
+import { isOver } from '../datatypes/flow/tables.ts';
+import type { SwitchStage } from '../datatypes/flow/tables.ts';
+import { stepId } from '../datatypes/record.ts';
+import type { Kind } from '../datatypes/record.ts';
 import type { ReplicaView } from '../kernel/ports.ts';
-import { wishOf } from '../model.ts';
+import { parentOperation } from '../model.ts';
 import type { Key, OperationId } from '../model.ts';
 import { kindsAmong } from './kinds.ts';
 import type { Simulation } from './simulation.ts';
@@ -28,25 +28,25 @@ function keysWhere(service: ServiceSettings, is: (kind: Kind) => boolean): reado
   return Object.keys(service.initial).filter((key) => is(kindOf(key)));
 }
 
-/** The keys of a service that are accounts, and those that are what somebody asked a switch to pay. */
+/** A service's account keys. `payersAt` gives its keys at a payment switch. */
 export const accountsAt = (service: ServiceSettings): readonly Key[] =>
   keysWhere(service, ({ name }) => name === KINDS.account.name);
 export const payersAt = (service: ServiceSettings): readonly Key[] =>
   keysWhere(service, ({ name }) => SWITCHES.includes(name));
 
-/** What banks have done for one payment. */
+/** What the banks have posted for one payment. */
 export interface Posted {
-  /** From the payer's account: for good, or held until it is decided. */
+  /** True if the payer's account was debited, or the amount is on hold. */
   readonly taken: boolean;
   readonly given: boolean;
-  /** What the payer's bank had taken is back; the payee's bank has undone its part, or will not do it. */
+  /** True if the debit was refunded. `cancelled`: the payee's bank undid or refused the credit. */
   readonly returned: boolean;
   readonly cancelled: boolean;
-  /** Banks that have said they are ready, and wait for the decision. */
+  /** The banks that have prepared and are waiting for the decision. */
   readonly ready: readonly string[];
 }
 
-/** An account that paid with a credit which was cancelled afterwards. */
+/** An account that spent a credit which was later cancelled. */
 export interface SpentCredit {
   readonly account: Key;
   readonly rupees: number;
@@ -54,71 +54,78 @@ export interface SpentCredit {
 }
 
 export interface Money {
-  /** Rupees on all accounts, and what was there at the start. */
+  /** Rupees in all accounts now. `atFirst` is the initial total. */
   readonly onAccounts: number;
   readonly atFirst: number;
-  /** Taken for a payment that is still open, and not given yet. */
+  /** Rupees debited for open payments and not yet credited. */
   readonly onTheWay: number;
-  /** Taken by flows that credit nobody, such as card sales: shops have no accounts here. */
+  /** Rupees debited by flows that credit no account, such as card sales to shops. */
   readonly paidOut: number;
-  /** Beyond what there was at the start; below 0: gone. */
+  /** Rupees created since the start; negative if money was lost. */
   readonly made: number;
   readonly spentCredits: readonly SpentCredit[];
   readonly posted: (payment: OperationId) => Posted;
-  /** Rupees by which an account has grown since the start. */
+  /** The change in an account's balance since the start. */
   readonly change: (account: Key) => number | undefined;
 }
 
-/** What books are read from. */
-export type Keeper = Pick<ReplicaView, 'protocol' | 'state'>;
+/** A replica from which a ledger is read. */
+export type LedgerReplica = Pick<ReplicaView, 'protocol' | 'state'>;
 
-export const applied = ({ protocol, state }: Keeper): number => protocol.facts(state!).lastApplied;
+export const lastAppliedOf = ({ protocol, state }: LedgerReplica): number =>
+  protocol.facts(state!).lastApplied;
 
-/** The copy of a service that has applied most; undefined if all are down. */
-function ahead(replicas: readonly ReplicaView[], service: number): ReplicaView | undefined {
+/** The service's replica that has applied the most; undefined if all are down. */
+function furthestReplica(
+  replicas: readonly ReplicaView[],
+  service: number,
+): ReplicaView | undefined {
   return replicas
     .filter((replica) => replica.service === service && replica.state)
     .reduce<ReplicaView | undefined>(
-      (best, one) => (best && applied(best) >= applied(one) ? best : one),
+      (best, one) => (best && lastAppliedOf(best) >= lastAppliedOf(one) ? best : one),
       undefined,
     );
 }
 
-/** A leader that has applied most. Without one, a copy that is down may have applied more than any shows. */
-function bookkeeper(replicas: readonly ReplicaView[], service: number): ReplicaView | undefined {
-  const copy = ahead(replicas, service);
-  const most = copy ? Math.max(1, applied(copy)) : Infinity;
+/** The leader, if no replica has applied more. Without one, a replica that is down may be ahead of the rest. */
+function upToDateLeader(
+  replicas: readonly ReplicaView[],
+  service: number,
+): ReplicaView | undefined {
+  const source = furthestReplica(replicas, service);
+  const most = source ? Math.max(1, lastAppliedOf(source)) : Infinity;
   return replicas.find(
     (one) =>
       one.service === service &&
       one.state &&
       one.protocol.facts(one.state).role === 'leader' &&
-      applied(one) >= most,
+      lastAppliedOf(one) >= most,
   );
 }
 
 const counts = (take: Posting | undefined): boolean =>
   take?.fate === 'done' || take?.fate === 'held';
 
-/** An undo that came first has no amount. */
+/** True if a debit was refunded. An undo that arrived before its debit has amount 0. */
 const isReturned = (take: Posting | undefined): boolean =>
   take?.fate === 'undone' && take.amount !== 0;
 
-type KeeperOf = (service: number) => Keeper | undefined;
+type LedgerReplicaOf = (service: number) => LedgerReplica | undefined;
 
-/** Where the money is that a bank has taken for a payment, and that no account has got. */
-function destinations({ services }: Scenario, keeperOf: KeeperOf) {
+/** Returns a lookup of where a payment's uncredited debit is: in transit, paid out or gone. */
+function destinations({ services }: Scenario, replicaOf: LedgerReplicaOf) {
   const known = new Map<OperationId, 'paidOut' | 'gone'>();
   for (const [index, service] of Object.values(services).entries()) {
-    const copy = keeperOf(index);
-    if (!copy) continue;
+    const source = replicaOf(index);
+    if (!source) continue;
     const kindOf = kindsOf(service);
     for (const key of Object.keys(service.initial)) {
       const { flow } = kindOf(key);
       if (!flow) continue;
-      // A flow that credits no account pays somebody outside the scenario.
+      // A flow that credits no account pays a party outside the scenario.
       const paysOut = Object.values(flow.calls).every(({ act }) => !act.endsWith('give'));
-      for (const { id, stage } of paymentsOf(copy.protocol.held(copy.state!, key))) {
+      for (const { id, stage } of paymentsOf(source.protocol.held(source.state!, key))) {
         const { reply, atRisk } = flow.stages[stage]!;
         const isPaidOut = paysOut && reply === 'ok' && !atRisk;
         if (hasEnded(flow, stage)) known.set(id, isPaidOut ? 'paidOut' : 'gone');
@@ -128,29 +135,33 @@ function destinations({ services }: Scenario, keeperOf: KeeperOf) {
   return (payment: OperationId) => known.get(payment) ?? 'onTheWay';
 }
 
-/** By the books of the banks. Null: one of them has no leader, and its books cannot be read. */
+/** Totals the money from the bank leaders' ledgers. Returns null if a bank has no leader. */
 export const moneyIn = ({ scenario, replicas }: Running): Money | null =>
   moneyBy(
     scenario,
-    (service) => bookkeeper(replicas, service),
-    (service) => ahead(replicas, service),
+    (service) => upToDateLeader(replicas, service),
+    (service) => furthestReplica(replicas, service),
   );
 
-/** `bankerOf`: the copy of a bank whose books count. `callerOf`: that of a service with flows, which may lag. */
-export function moneyBy(scenario: Scenario, bankerOf: KeeperOf, callerOf = bankerOf): Money | null {
+/** Totals the money. `bankerOf` picks each bank's replica; `callerOf` picks a flow service's, which may lag. */
+export function moneyBy(
+  scenario: Scenario,
+  bankerOf: LedgerReplicaOf,
+  callerOf = bankerOf,
+): Money | null {
   const spentCredits: SpentCredit[] = [];
   const postings = new Map<OperationId, Posting>();
-  /** The bank of each posting that is held. */
+  /** The bank of each posting that is on hold. */
   const holders = new Map<OperationId, string>();
   const changes = new Map<Key, number>();
   let [onAccounts, atFirst] = [0, 0];
   for (const [index, [bank, service]] of Object.entries(scenario.services).entries()) {
     const accounts = accountsAt(service);
     if (accounts.length === 0) continue;
-    const copy = bankerOf(index);
-    if (!copy) return null;
+    const source = bankerOf(index);
+    if (!source) return null;
     for (const key of accounts) {
-      const account = accountOf(copy.protocol.held(copy.state!, key));
+      const account = accountOf(source.protocol.held(source.state!, key));
       atFirst += service.initial[key]!;
       onAccounts += account.balance;
       changes.set(key, account.balance - service.initial[key]!);
@@ -171,12 +182,12 @@ export function moneyBy(scenario: Scenario, bankerOf: KeeperOf, callerOf = banke
   });
   const destinationOf = destinations(scenario, callerOf);
   const away = { onTheWay: 0, paidOut: 0, gone: 0 };
-  /** By payment: its debits less its credits. */
+  /** By payment: debits minus credits. */
   const owed = new Map<OperationId, number>();
   for (const posting of postings.values()) {
     const { id, amount, fate } = posting;
     if (amount < 0 ? counts(posting) : fate === 'done')
-      owed.set(wishOf(id), (owed.get(wishOf(id)) ?? 0) - amount);
+      owed.set(parentOperation(id), (owed.get(parentOperation(id)) ?? 0) - amount);
   }
   for (const [payment, rupees] of owed) away[destinationOf(payment)] += Math.max(0, rupees);
   const { onTheWay, paidOut } = away;
@@ -185,25 +196,25 @@ export function moneyBy(scenario: Scenario, bankerOf: KeeperOf, callerOf = banke
   return { onAccounts, atFirst, onTheWay, paidOut, made, spentCredits, posted, change };
 }
 
-/** The payments that one copy of a switch has applied. */
+/** The payments that one replica of a payment switch has applied. */
 export function paymentsAt(
-  { protocol, state }: Keeper,
+  { protocol, state }: LedgerReplica,
   payers: readonly Key[],
 ): readonly Payment<SwitchStage>[] {
-  // The page asks five times a second, and flatMap takes several times as long.
+  // A plain loop: the page calls this five times a second, and flatMap is several times slower.
   const all: Payment<SwitchStage>[] = [];
   for (const key of payers) all.push(...paymentsOf<SwitchStage>(protocol.held(state!, key)));
   return all;
 }
 
-/** As far as the copies of each switch that are up know. */
+/** All payments known to the furthest running replica of each payment switch. */
 export function paymentsIn({ scenario, replicas }: Running): readonly Payment<SwitchStage>[] {
   return Object.values(scenario.services).flatMap((service, index) => {
-    const copy = ahead(replicas, index);
-    return copy ? paymentsAt(copy, payersAt(service)) : [];
+    const source = furthestReplica(replicas, index);
+    return source ? paymentsAt(source, payersAt(service)) : [];
   });
 }
 
-/** Those whose end the switch does not know yet. */
+/** The payments that the switch has not finished yet. */
 export const openIn = (run: Running): readonly Payment<SwitchStage>[] =>
   paymentsIn(run).filter(({ stage }) => !isOver(stage));

@@ -1,14 +1,14 @@
-/** The ids a scenario declares. */
+/** The ids that a scenario declares. */
 import type { ClientSettings, Scenario } from './types.ts';
 
-export interface Names {
+export interface ScenarioIds {
   readonly sites: ReadonlySet<string>;
   readonly fibres: ReadonlySet<string>;
   readonly hosts: ReadonlySet<string>;
   readonly clients: ReadonlyMap<string, ClientSettings>;
 }
 
-export function namesOf(scenario: Scenario): Names {
+export function scenarioIdsOf(scenario: Scenario): ScenarioIds {
   return {
     sites: new Set(scenario.sites.map((site) => site.id)),
     fibres: new Set(scenario.fibres.map((fibre) => fibre.id)),

@@ -3,7 +3,7 @@ import type { Observer } from '../kernel/ports.ts';
 import type { Micros } from '../model.ts';
 import type { NoteRecord } from './simulation.ts';
 
-/** Collects what replicas say about their own acts. */
+/** An observer that records every note that replicas emit. */
 export class Notes implements Observer {
   readonly records: ChunkedList<NoteRecord>;
 

@@ -1,16 +1,19 @@
-/** Payments that no copy shows now, and that a disk may bring back. */
-import { ledgerOf } from '../data/ledger/record.ts';
+/** Finds payments that no replica shows now but that a disk may restore. */
+import { ledgerOf } from '../datatypes/ledger/record.ts';
 import type { ReplicaView } from '../kernel/ports.ts';
 import type { Key, OperationId } from '../model.ts';
 import type { DynamoRecord } from '../protocol/dynamo/types.ts';
 import type { RaftRecord } from '../protocol/raft/messages.ts';
 
-/** In a log, even if nobody has applied it since a restart; or in the wallet that a crashed copy will wake with. */
+/**
+ * True if the payment may be in the replica's log, applied or not, or in the wallet that a crashed replica will
+ * recover.
+ */
 export function isOnDisk(replica: ReplicaView, key: Key, id: OperationId): boolean {
   const { protocol, state, journal } = replica;
   if (protocol.agreesBy === 'log') {
     return (
-      // What its snapshot holds cannot be read while it is down.
+      // A down replica's snapshot cannot be read, so assume that it has the payment.
       !state ||
       (journal as readonly RaftRecord[]).some(
         (record) =>

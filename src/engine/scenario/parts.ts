@@ -1,33 +1,33 @@
-/** All that the engine has; see plain-parts.ts. */
-import { KINDS } from '../data/index.ts';
+/** The complete set of engine parts. plain-parts.ts has the Raft-only set. */
+import { KINDS } from '../datatypes/index.ts';
 import { Interception } from '../kernel/interception.ts';
 import { Streams } from '../kernel/streams.ts';
-import { Knowledge } from '../measure/knowledge.ts';
-import { Missed } from '../measure/missed.ts';
+import { CrdtConsistencyMeter } from '../measure/crdt-consistency.ts';
+import { MissedWrites } from '../measure/missed-writes.ts';
 import { PROTOCOLS } from '../protocol/index.ts';
-import { RULES } from '../protocol/modes.ts';
-import { refusedBy } from './acts.ts';
+import { MODE_PRESETS } from '../protocol/modes.ts';
+import { refusedBy } from './key-operations.ts';
 import { callsOn } from './calls-on.ts';
 import { flowing, flowsOf } from './flows.ts';
 import { kindsAmong } from './kinds.ts';
-import { looksAt } from './look.ts';
+import { readStatusAt } from './read-availability.ts';
 import { messageFaults } from './message-name.ts';
 import { measuresIn } from './missing.ts';
-import type { WholeParts } from './plain-parts.ts';
-import { succession } from './succession.ts';
+import type { FullEngineParts } from './plain-parts.ts';
+import { modeSwitch } from './mode-switch.ts';
 
-export const wholeParts: WholeParts = {
+export const fullEngineParts: FullEngineParts = {
   protocols: PROTOCOLS,
-  rules: RULES,
+  rules: MODE_PRESETS,
   kindsOf: kindsAmong(KINDS),
   refusedBy,
-  missed: (world) => new Missed(world),
-  knowledge: (world) => (world.shows ? new Knowledge(world) : null),
+  missed: (world) => new MissedWrites(world),
+  knowledge: (world) => (world.shows ? new CrdtConsistencyMeter(world) : null),
   streams: (core, port) => new Streams(core, port),
   interception: (port) => new Interception(port),
   calls: callsOn,
   flows: { flowing, of: flowsOf },
   messageFaults,
-  succession,
-  partly: { measuresIn, looksAt },
+  succession: modeSwitch,
+  partly: { measuresIn, looksAt: readStatusAt },
 };

@@ -1,12 +1,12 @@
-/** Whom a crowd pays: each of `payees` is an address, or the beginning that several share. */
+/** Expands a workload's `payees`, each of which is an address or an address prefix. */
 import type { Key } from '../model.ts';
-import { payeesOf } from './acts.ts';
+import { payeesOf } from './key-operations.ts';
 import type { Scenario } from './types.ts';
 
-/** The addresses of a service that a payee stands for, in their order; none: it names nobody. */
+/** Returns the addresses of a service that match `payee`, in order. Empty if none does. */
 export type PayeesNamed = (service: string, payee: Key) => readonly Key[];
 
-/** Each is looked up once: a crowd names the same few. */
+/** Returns a cached payee lookup, since many clients name the same few payees. */
 export function payeesIn({ services }: Scenario): PayeesNamed {
   const known = new Map<string, readonly Key[]>();
   const once = (name: string, find: () => readonly Key[]): readonly Key[] =>
@@ -18,7 +18,7 @@ export function payeesIn({ services }: Scenario): PayeesNamed {
     });
 }
 
-/** The scenario with every address written out; people who pay the same others share one list. */
+/** Returns the scenario with all payee prefixes expanded. Clients with the same payees share one list. */
 export function expandPayees(scenario: Scenario): Scenario {
   if (scenario.clients.every(({ workload }) => !workload?.payees)) return scenario;
   const named = payeesIn(scenario);

@@ -1,30 +1,30 @@
-/** Services that carry out payments together: a log keeps them, and each address is that of an account. */
-import { contradiction, unknown } from '../format/checks.ts';
-import type { Refused } from '../format/checks.ts';
-import { refused } from '../format/problem.ts';
-import { calleeOf } from '../data/flow/record.ts';
-import { KINDS } from '../data/index.ts';
-import { bankOf } from '../data/record.ts';
-import type { Kind } from '../data/record.ts';
+/** Validates payment services: each must run on a log, and each address must name an account. */
+import { fieldConflict, unknown } from '../validation/checks.ts';
+import type { ValidationFailure } from '../validation/checks.ts';
+import { refused } from '../validation/problem.ts';
+import { calleeOf } from '../datatypes/flow/record.ts';
+import { KINDS } from '../datatypes/index.ts';
+import { bankOf } from '../datatypes/record.ts';
+import type { Kind } from '../datatypes/record.ts';
 import { kindsAmong } from './kinds.ts';
-import { ruleOf } from './presets.ts';
+import { modePreset } from './presets.ts';
 import type { Scenario, ServiceSettings } from './types.ts';
 
 const kindsOf = kindsAmong(KINDS);
 
 type KindAt = (service: string, key: string) => Kind | undefined;
 
-/** Every call of every flow of a service reaches a key that takes it. */
+/** Checks that every call of every flow of a service targets a key that accepts it. */
 function checkCallees(id: string, { initial, keys = {} }: ServiceSettings, kindAt: KindAt) {
   const payers = Object.keys(initial).filter((key) => kindAt(id, key)!.flow);
-  // The named tables rely on a callee that remembers its answers.
-  const homeless = payers.find((payer) => {
+  // The built-in flows require a callee that records its replies.
+  const invalid = payers.find((payer) => {
     const { name, flow } = kindAt(id, payer)!;
     const home = kindAt(bankOf(payer), payer);
     const acts = Object.values(flow!.calls).map(({ act }) => act);
     return name !== 'flow' && !(home?.told && acts.every((act) => home.serves?.includes(act)));
   });
-  if (homeless !== undefined) return unknown('key', homeless, `services.${id}.initial.${homeless}`);
+  if (invalid !== undefined) return unknown('key', invalid, `services.${id}.initial.${invalid}`);
   for (const [group, { flow }] of Object.entries(keys)) {
     const own = payers.filter((key) => kindAt(id, key)!.flow === flow);
     for (const [name, call] of Object.entries(flow?.calls ?? {})) {
@@ -41,7 +41,7 @@ function checkCallees(id: string, { initial, keys = {} }: ServiceSettings, kindA
   return null;
 }
 
-export function checkPayments({ services }: Pick<Scenario, 'services'>): Refused | null {
+export function checkPayments({ services }: Pick<Scenario, 'services'>): ValidationFailure | null {
   const kinds = new Map(Object.entries(services).map(([id, one]) => [id, kindsOf(one)]));
   const kindAt: KindAt = (id, key) =>
     kinds.has(id) && Object.hasOwn(services[id]!.initial, key) ? kinds.get(id)!(key) : undefined;
@@ -49,9 +49,9 @@ export function checkPayments({ services }: Pick<Scenario, 'services'>): Refused
     const remembers = Object.keys(service.initial).filter((key) => kindAt(id, key)?.told);
     if (remembers.length === 0) continue;
     const path = `services.${id}`;
-    // Only a log has one order in which each change is made once.
-    if (ruleOf(service.mode).agreesBy !== 'log' || service.switchable) {
-      return contradiction(
+    // Applying each change exactly once requires a log's total order.
+    if (modePreset(service.mode).agreesBy !== 'log' || service.switchable) {
+      return fieldConflict(
         `${path}.${service.switchable ? 'switchable' : 'mode'}`,
         'either',
         `${path}.keys`,
@@ -64,20 +64,20 @@ export function checkPayments({ services }: Pick<Scenario, 'services'>): Refused
         expected: `${intervals[0]} µs`,
         received: other,
       });
-    const homeless = checkCallees(id, service, kindAt);
-    if (homeless) return homeless;
-    const stranger = Object.keys(service.raft?.limits ?? {}).find(
+    const invalid = checkCallees(id, service, kindAt);
+    if (invalid) return invalid;
+    const unknownCallee = Object.keys(service.raft?.limits ?? {}).find(
       (callee) => !Object.hasOwn(services, callee),
     );
-    if (stranger !== undefined)
-      return unknown('service', stranger, `${path}.raft.limits.${stranger}`);
-    // A terminal would take an issuer that has no time for one that says no.
-    const hurried = remembers
+    if (unknownCallee !== undefined)
+      return unknown('service', unknownCallee, `${path}.raft.limits.${unknownCallee}`);
+    // An issuer must have no capacity limit: a terminal would mistake overload for a decline.
+    const limitedIssuer = remembers
       .filter((key) => kindAt(id, key)!.name === KINDS.terminal.name)
       .map(bankOf)
       .find((issuer) => services[issuer]!.raft?.capacity !== undefined);
-    if (hurried !== undefined)
-      return contradiction(`services.${hurried}.raft.capacity`, 'either', `${path}.keys`);
+    if (limitedIssuer !== undefined)
+      return fieldConflict(`services.${limitedIssuer}.raft.capacity`, 'either', `${path}.keys`);
   }
   return null;
 }

@@ -1,61 +1,58 @@
 /**
- * What a simulation is composed of. A page that begins with a built-in stage composes it of Raft alone, and
- * carries no code of the rest until a run asks for it.
+ * The parts that a simulation is composed of. The page starts with Raft alone and lazy-loads the rest when a run
+ * needs it.
  */
-import type { KindOf } from '../data/record.ts';
-import { allWallets } from '../data/wallet/record.ts';
+import type { KindOf } from '../datatypes/record.ts';
+import { allWallets } from '../datatypes/wallet/record.ts';
 import type { CallsFor } from '../kernel/calls.ts';
 import type { InterceptionFor } from '../kernel/interception.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { StreamsFor } from '../kernel/streams.ts';
-import type { Knowledge } from '../measure/knowledge.ts';
-import type { Missed } from '../measure/missed.ts';
+import type { CrdtConsistencyMeter } from '../measure/crdt-consistency.ts';
+import type { MissedWrites } from '../measure/missed-writes.ts';
 import type { World } from '../measure/world.ts';
-import { RULES } from '../protocol/modes.ts';
+import { MODE_PRESETS } from '../protocol/modes.ts';
 import { runningRaft } from '../protocol/raft/plain.ts';
 import type { ProtocolRecord, RunningRecord } from '../protocol/record.ts';
-import type { refusedBy } from './acts.ts';
+import type { refusedBy } from './key-operations.ts';
 import type { flowing, flowsOf } from './flows.ts';
-import type { looksAt } from './look.ts';
+import type { readStatusAt } from './read-availability.ts';
 import type { measuresIn } from './missing.ts';
-import type { Rules } from './presets.ts';
+import type { ModePresets } from './presets.ts';
 import type { Faults } from './simulation.ts';
-import type { Stage } from './stage.ts';
-import type { Succession } from './succession.ts';
+import type { Topology } from './topology.ts';
+import type { ModeSwitch } from './mode-switch.ts';
 import type { Scenario, ServiceSettings } from './types.ts';
 
 interface PartsOf<P extends RunningRecord> {
-  /** By name. */
+  /** Protocol records by name. */
   readonly protocols: Readonly<Record<string, P>>;
-  /** What each mode stands for. */
-  readonly rules: Rules;
-  /** What the keys of a service hold. */
+  /** The preset of each mode. */
+  readonly rules: ModePresets;
+  /** Returns the data type lookup for a service's keys. */
   readonly kindsOf: (service: ServiceSettings) => KindOf;
 }
 
-/**
- * All of the engine: services may be given another mode, what a cable loses is sent again, and hands may touch
- * single messages.
- */
-export interface WholeParts extends PartsOf<ProtocolRecord> {
+/** The full engine, which adds mode switches, retransmission and interventions on single messages. */
+export interface FullEngineParts extends PartsOf<ProtocolRecord> {
   readonly refusedBy: typeof refusedBy;
-  readonly missed: (world: World) => Missed;
-  readonly knowledge: (world: World) => Knowledge | null;
+  readonly missed: (world: World) => MissedWrites;
+  readonly knowledge: (world: World) => CrdtConsistencyMeter | null;
   readonly streams: StreamsFor;
   readonly interception: InterceptionFor;
-  readonly calls: (stage: Pick<Stage, 'services' | 'hosts' | 'network'>) => CallsFor;
+  readonly calls: (stage: Pick<Topology, 'services' | 'hosts' | 'network'>) => CallsFor;
   readonly flows: { readonly flowing: typeof flowing; readonly of: typeof flowsOf };
   readonly messageFaults: (scenario: Scenario, kernel: Kernel) => Pick<Faults, 'messages'>;
-  readonly succession: Succession;
-  /** For whoever looks at one of several things that a run keeps, or at a board. */
+  readonly succession: ModeSwitch;
+  /** Measures for a subset of keys, and per-replica read status. */
   readonly partly: {
     readonly measuresIn: typeof measuresIn;
-    readonly looksAt: typeof looksAt;
+    readonly looksAt: typeof readStatusAt;
   };
 }
 
 export interface PlainParts extends PartsOf<RunningRecord> {
-  /** People only pay there, and a wallet refusedBy that. */
+  /** Not needed: the Raft-only engine has only wallets, which accept every payment request. */
   readonly refusedBy: null;
   readonly missed: null;
   readonly knowledge: null;
@@ -67,13 +64,14 @@ export interface PlainParts extends PartsOf<RunningRecord> {
   readonly partly: null;
 }
 
-export type Parts = WholeParts | PlainParts;
+export type EngineParts = FullEngineParts | PlainParts;
 
-export const isWhole = (parts: Parts): parts is WholeParts => parts.streams !== null;
+export const hasFullEngine = (parts: EngineParts): parts is FullEngineParts =>
+  parts.streams !== null;
 
 export const plainParts: PlainParts = {
   protocols: { raft: runningRaft(null) },
-  rules: RULES,
+  rules: MODE_PRESETS,
   kindsOf: () => allWallets,
   refusedBy: null,
   missed: null,

@@ -1,92 +1,97 @@
-/** What a mode means, spelled out per service. Apart from the schema, so that the page has it early. */
+/**
+ * Resolves each service's mode to a protocol and levels. Separate from the schema, so that the page can load it
+ * early.
+ */
 import type { Micros } from '../model.ts';
-import { MODES, RULES } from '../protocol/modes.ts';
-import type { Levels, Rule } from '../protocol/record.ts';
+import { MODES, MODE_PRESETS } from '../protocol/modes.ts';
+import type { Levels, ModePreset } from '../protocol/record.ts';
 import type { Intervention, Mode, Run, Scenario, ServiceSettings } from './types.ts';
 
-/** A service with its mode's rule spelled out; what composition builds replicas from. */
+/** A service with its mode's preset applied, from which replicas are built. */
 export interface ResolvedService extends Levels {
   readonly id: string;
   readonly mode: Mode;
-  /** Name of the protocol that runs it. */
+  /** Name of the protocol that runs the service. */
   readonly protocol: string;
   readonly hosts: readonly string[];
   readonly serviceMicros: number;
   readonly initial: Readonly<Record<string, number>>;
-  /** What the scenario says itself. */
+  /** The service as written in the scenario. */
   readonly settings: ServiceSettings;
 }
 
-/** What each mode stands for: those of modes.ts, or of the protocols that are composed. */
-export type Rules = Readonly<Record<string, Rule>>;
+/** Mode presets by name: those of modes.ts, or of a custom set of protocols. */
+export type ModePresets = Readonly<Record<string, ModePreset>>;
 
-export const ruleOf = (mode: Mode): Rule => RULES[mode];
+export const modePreset = (mode: Mode): ModePreset => MODE_PRESETS[mode];
 
-/** The modes that a protocol runs. */
+/** The modes that a protocol implements. */
 export const modesOf = (protocol: string): readonly Mode[] =>
-  MODES.filter((mode) => RULES[mode].protocol === protocol);
+  MODES.filter((mode) => MODE_PRESETS[mode].protocol === protocol);
 
-/** What a service says itself of a protocol, under its name. */
-export function saidOf(settings: ServiceSettings, protocol: string): { readonly bug?: string } {
+/** The service's own settings for a protocol; empty if it has none. */
+export function protocolSettingsOf(
+  settings: ServiceSettings,
+  protocol: string,
+): { readonly bug?: string } {
   const own: unknown = settings[protocol as keyof ServiceSettings];
   return own ?? {};
 }
 
-/** The mode's rule under the service's own fields. */
+/** Applies the mode's preset to a service. The service's own fields take precedence. */
 export function resolveService(
   id: string,
   settings: ServiceSettings,
-  rules: Rules = RULES,
+  presets: ModePresets = MODE_PRESETS,
 ): ResolvedService {
   const { mode, hosts, initial, serviceMicros = 0 } = settings;
-  const rule = rules[mode]!;
+  const preset = presets[mode]!;
   return {
     id,
     mode,
-    protocol: rule.protocol,
+    protocol: preset.protocol,
     hosts,
     serviceMicros,
     initial,
-    read: settings.read ?? rule.read,
-    write: settings.write ?? rule.write,
-    quorum: settings.quorum ?? rule.quorum,
-    readRepair: settings.readRepair ?? rule.readRepair,
+    read: settings.read ?? preset.read,
+    write: settings.write ?? preset.write,
+    quorum: settings.quorum ?? preset.quorum,
+    readRepair: settings.readRepair ?? preset.readRepair,
     settings,
   };
 }
 
 /**
- * The service under the mode in force, which a switch may have brought. Numbers that were chosen for a mode
- * of numbers belong to it: under another one they would make "always an answer" refuse. Numbers beside any
- * other mode stay, as they do when a run begins with it: whoever wrote them there meant every rule.
+ * Resolves a service in `mode`, as after a switch. Levels set for a tunable mode are dropped in other modes, where
+ * they could make AP refuse requests. Levels set on a service of any other mode apply in every mode.
  */
-export function serviceUnder(
+export function resolveServiceInMode(
   id: string,
   settings: ServiceSettings,
   mode: Mode,
-  rules: Rules = RULES,
+  presets: ModePresets = MODE_PRESETS,
 ): ResolvedService {
-  const service = resolveService(id, { ...settings, mode }, rules);
-  const isChosen = (each: Mode): boolean => rules[each]!.numbers === 'chosen';
+  const service = resolveService(id, { ...settings, mode }, presets);
+  const isChosen = (each: Mode): boolean => presets[each]!.numbers === 'chosen';
   if (!isChosen(settings.mode) || isChosen(mode)) return service;
-  const { read, write, quorum, readRepair } = rules[mode]!;
+  const { read, write, quorum, readRepair } = presets[mode]!;
   return { ...service, read, write, quorum, readRepair };
 }
 
-/** The scenario's services in their order (slots follow it). */
-export function resolveServices(scenario: Scenario, rules?: Rules): ResolvedService[] {
+/** Resolves all services in scenario order, which is also slot order. */
+export function resolveServices(scenario: Scenario, presets?: ModePresets): ResolvedService[] {
   return Object.entries(scenario.services).map(([id, settings]) =>
-    resolveService(id, settings, rules),
+    resolveService(id, settings, presets),
   );
 }
 
-/** The mode on show: that of the first switchable service, or of the first when none can switch. */
+/** The mode to display: that of the first switchable service, or else of the first service. */
 export function modeOf(scenario: Scenario): Mode {
   const services = Object.values(scenario.services);
   return (services.find((service) => service.switchable) ?? services[0]!).mode;
 }
 
-/** The mode a service has after what has happened by `now`: switches of the same instant act in order. */
+/** A service's mode at time `now`. Of simultaneous switches, the last one listed wins. */
 export function modeAt(
   { services, timeline }: Scenario,
   interventions: readonly Intervention[],
@@ -101,7 +106,7 @@ export function modeAt(
   return mode;
 }
 
-/** The setting of a run that puts the originals' defaults in the place of ours (as-shipped.ts). */
+/** Path of the run setting that applies the real systems' defaults (see as-shipped.ts). */
 export const AS_SHIPPED = 'asShipped';
 
 export const isAsShipped = ({ settings }: Pick<Run, 'settings'>): boolean =>

@@ -1,27 +1,37 @@
-/** Whether a run owes an invariant: a guarantee ends with the mode, strategy or setting that gives it. */
-import { undoesCredit } from '../data/flow/table.ts';
-import { KINDS } from '../data/index.ts';
+/**
+ * Decides whether a run guarantees an invariant. A guarantee ends with the mode, strategy or setting that provides
+ * it.
+ */
+import { undoesCredit } from '../datatypes/flow/table.ts';
+import { KINDS } from '../datatypes/index.ts';
 import type { InvariantName } from '../measure/invariants.ts';
 import type { Micros } from '../model.ts';
 import { valueAt } from './assign.ts';
-import { groundOf } from './ground.ts';
+import { protocolSetup } from './protocol-setup.ts';
 import { builtIn } from './library/index.ts';
-import { wholeParts } from './parts.ts';
+import { fullEngineParts } from './parts.ts';
 import { protocolNamed } from './plain-parts.ts';
-import { modeAt, modeOf, resolveService, ruleOf } from './presets.ts';
-import { isSame } from './same.ts';
+import { modeAt, modeOf, resolveService, modePreset } from './presets.ts';
+import { isSameRunPart } from './same.ts';
 import { writtenScenario } from './settings.ts';
 import { STRATEGY, strategyOf } from './strategies.ts';
-import type { Invariant, KeySettings, Mode, Run, Scenario, ServiceSettings } from './types.ts';
+import type {
+  ScenarioInvariant,
+  KeySettings,
+  Mode,
+  Run,
+  Scenario,
+  ServiceSettings,
+} from './types.ts';
 
-/** A run as far as it has come; `scenario` is what it resolves to. */
+/** A run up to time `now`, with its resolved scenario. */
 interface Played {
   readonly run: Run;
   readonly scenario: Scenario;
   readonly now: Micros;
 }
 
-/** Every mode that a service has had. */
+/** Every mode that a service has had so far. */
 function modesOfService({ run, scenario, now }: Played, service: string): readonly Mode[] {
   const switches = [...scenario.timeline, ...run.interventions].filter(
     (act) => act.kind === 'switch' && act.service === service && act.at <= now,
@@ -31,7 +41,7 @@ function modesOfService({ run, scenario, now }: Played, service: string): readon
   );
 }
 
-/** Whether the chosen strategy has stayed in force: no other setting and no switch has undone a part of it. */
+/** True if no other setting or mode switch has overridden any part of the chosen strategy. */
 function isInForce(played: Played, written: Scenario, strategy: string): boolean {
   const { run, scenario } = played;
   const alone = writtenScenario({
@@ -44,12 +54,12 @@ function isInForce(played: Played, written: Scenario, strategy: string): boolean
   const meant = alone.ok ? alone.value : written;
   const paths = written.strategies![strategy]!.map(({ path }) => path);
   const set = writtenScenario(run);
-  const isKept = (path: string): boolean =>
-    set.ok && isSame(valueAt(set.value, path), valueAt(meant, path));
+  const isUnchanged = (path: string): boolean =>
+    set.ok && isSameRunPart(valueAt(set.value, path), valueAt(meant, path));
   const keepsMode = (id: string): boolean =>
     !paths.includes(`services.${id}.mode`) ||
     modesOfService(played, id).every((mode) => mode === meant.services[id]!.mode);
-  return paths.every(isKept) && Object.keys(scenario.services).every(keepsMode);
+  return paths.every(isUnchanged) && Object.keys(scenario.services).every(keepsMode);
 }
 
 const merges = ({ join = 'last-writer' }: KeySettings): boolean => join !== 'last-writer';
@@ -58,7 +68,7 @@ const isBounded = (keys: KeySettings): boolean =>
 const isIsolated = ({ kind, flow = KINDS[kind].flow }: KeySettings): boolean =>
   !flow || !undoesCredit(flow);
 
-/** Whether some group of keys had a property as the scenario was written, and has it no longer. */
+/** True if some key group had the property in `was` and lacks it in `is`. */
 const loses = (
   was: ServiceSettings,
   is: ServiceSettings,
@@ -70,24 +80,24 @@ const loses = (
 
 function readsAlone(scenario: Scenario, id: string, mode: Mode): boolean {
   const service = resolveService(id, { ...scenario.services[id]!, mode });
-  const record = protocolNamed(wholeParts, service.protocol);
-  return record.readsAlone?.(groundOf(service, scenario)) === true;
+  const record = protocolNamed(fullEngineParts, service.protocol);
+  return record.readsAlone?.(protocolSetup(service, scenario)) === true;
 }
 
-/** Whether the run has taken from a service what the invariant rests on in `before`. */
+/** True if the run has changed something in the service that the invariant depends on in `before`. */
 function isUndermined(name: InvariantName, before: Scenario, played: Played, id: string): boolean {
   const [was, is] = [before.services[id]!, played.scenario.services[id]!];
   const modes = modesOfService(played, id);
-  // One log orders all changes, however they would merge.
-  const isLogged = modes.every((mode) => ruleOf(mode).agreesBy === 'log');
+  // A log orders all changes, so the merge settings do not matter.
+  const isLogged = modes.every((mode) => modePreset(mode).agreesBy === 'log');
   if (name === 'nothing-lost') return !isLogged && loses(was, is, merges);
   if (name === 'not-below-zero')
     return loses(was, is, isIsolated) || (!isLogged && loses(was, is, isBounded));
   return name === 'linearizable' && modes.some((mode) => readsAlone(played.scenario, id, mode));
 }
 
-/** Whether the invariant was owed from the start of the run until now. */
-export function isPromised({ name, promisedIn }: Invariant, played: Played): boolean {
+/** True if the invariant has been guaranteed from the start of the run until now. */
+export function isPromised({ name, promisedIn }: ScenarioInvariant, played: Played): boolean {
   const { run, scenario } = played;
   const written = typeof run.scenario === 'string' ? builtIn(run.scenario)! : run.scenario;
   const ids = Object.keys(scenario.services);

@@ -1,21 +1,20 @@
 /**
- * What the shape of a scenario cannot say: every id names something, nothing is named twice,
- * minima are below maxima, and the hosts of a service can reach each other before anybody cuts.
- * Each check returns the first problem, or null.
+ * Validation beyond the schema: ids exist and are unique, minima do not exceed maxima, and a service's hosts are
+ * connected. Each check returns its first problem, or null.
  */
-import { checkIds, contradiction, unknown } from '../format/checks.ts';
-import type { Refused } from '../format/checks.ts';
-import { checkLatency } from '../format/latency.ts';
-import { LIMITS } from '../format/limits.ts';
-import { refused } from '../format/problem.ts';
-import type { Problem } from '../format/problem.ts';
+import { checkIds, fieldConflict, unknown } from '../validation/checks.ts';
+import type { ValidationFailure } from '../validation/checks.ts';
+import { checkLatency } from '../validation/latency.ts';
+import { LIMITS } from '../validation/limits.ts';
+import { refused } from '../validation/problem.ts';
+import type { Problem } from '../validation/problem.ts';
 import { checkClients, checkCrowd, scheduleOf } from './client-references.ts';
 import { crowdService } from './crowd.ts';
-import { groundOf } from './ground.ts';
+import { protocolSetup } from './protocol-setup.ts';
 import { checkInterventions } from './intervention-references.ts';
-import { namesOf } from './names.ts';
-import type { Names } from './names.ts';
-import { wholeParts } from './parts.ts';
+import { scenarioIdsOf } from './names.ts';
+import type { ScenarioIds } from './names.ts';
+import { fullEngineParts } from './parts.ts';
 import { protocolNamed } from './plain-parts.ts';
 import { resolveServices } from './presets.ts';
 import { MODES } from '../protocol/modes.ts';
@@ -23,8 +22,8 @@ import { checkPayments } from './payment-references.ts';
 import { checkServices } from './service-references.ts';
 import type { ClassLatencies, Run, Scenario } from './types.ts';
 
-/** Each by itself: what one finds is no reason for another to fail. */
-const CHECKS: readonly ((scenario: Scenario, names: Names) => Refused | null)[] = [
+/** These checks are independent: a problem found by one cannot make another fail. */
+const CHECKS: readonly ((scenario: Scenario, names: ScenarioIds) => ValidationFailure | null)[] = [
   checkUnique,
   checkFibres,
   checkPaths,
@@ -39,30 +38,30 @@ const CHECKS: readonly ((scenario: Scenario, names: Names) => Refused | null)[] 
   (scenario, names) => checkInterventions(scenario.timeline, 'timeline', scenario, names),
 ];
 
-export function checkReferences(scenario: Scenario): Refused | null {
-  const names = namesOf(scenario);
+export function checkReferences(scenario: Scenario): ValidationFailure | null {
+  const names = scenarioIdsOf(scenario);
   for (const check of CHECKS) {
     const problem = check(scenario, names);
     if (problem) return problem;
   }
-  // These two walk from name to name: all must be there.
+  // These two follow references, so they run only once all references are valid.
   return checkReach(scenario) ?? checkTraffic(scenario);
 }
 
-/** The first problem of each kind of thing. */
+/** Returns the first problem of every check. */
 export function allReferenceProblems(scenario: Scenario): readonly Problem[] {
-  const names = namesOf(scenario);
+  const names = scenarioIdsOf(scenario);
   const found = CHECKS.flatMap((check) => check(scenario, names)?.problem ?? []);
   if (found.length > 0) return found;
   return [checkReach(scenario), checkTraffic(scenario)].flatMap((each) => each?.problem ?? []);
 }
 
-/** The interventions of a run must name what its scenario has. */
-export function checkRunReferences(run: Run, scenario: Scenario): Refused | null {
-  return checkInterventions(run.interventions, 'interventions', scenario, namesOf(scenario));
+/** Checks that a run's interventions refer to things in its scenario. */
+export function checkRunReferences(run: Run, scenario: Scenario): ValidationFailure | null {
+  return checkInterventions(run.interventions, 'interventions', scenario, scenarioIdsOf(scenario));
 }
 
-function checkUnique(scenario: Scenario): Refused | null {
+function checkUnique(scenario: Scenario): ValidationFailure | null {
   for (const list of ['sites', 'fibres', 'hosts', 'clients', 'cuts', 'timeline'] as const) {
     const seen = new Set<string>();
     for (const [index, { id }] of scenario[list].entries()) {
@@ -74,12 +73,12 @@ function checkUnique(scenario: Scenario): Refused | null {
   return null;
 }
 
-function checkFibres(scenario: Scenario, names: Names): Refused | null {
+function checkFibres(scenario: Scenario, names: ScenarioIds): ValidationFailure | null {
   for (const [index, fibre] of scenario.fibres.entries()) {
     const path = `fibres.${index}`;
     if (!names.sites.has(fibre.a)) return unknown('site', fibre.a, `${path}.a`);
     if (!names.sites.has(fibre.b)) return unknown('site', fibre.b, `${path}.b`);
-    if (fibre.a === fibre.b) return contradiction(`${path}.b`, 'same', `${path}.a`);
+    if (fibre.a === fibre.b) return fieldConflict(`${path}.b`, 'same', `${path}.a`);
     const problem =
       checkLatency(fibre.latency, `${path}.latency`) ??
       (fibre.reverse && checkLatency(fibre.reverse, `${path}.reverse`)) ??
@@ -89,7 +88,7 @@ function checkFibres(scenario: Scenario, names: Names): Refused | null {
   return null;
 }
 
-function checkClasses(classes: ClassLatencies | undefined, path: string): Refused | null {
+function checkClasses(classes: ClassLatencies | undefined, path: string): ValidationFailure | null {
   for (const [name, latency] of Object.entries(classes ?? {})) {
     const problem = checkLatency(latency, `${path}.${name}`);
     if (problem) return problem;
@@ -97,14 +96,14 @@ function checkClasses(classes: ClassLatencies | undefined, path: string): Refuse
   return null;
 }
 
-/** Two ends each, none named twice; that a way joins them is seen when all is known to be joined. */
-function checkPaths(scenario: Scenario, names: Names): Refused | null {
+/** Checks that each path joins two different known sites and is unique. Connectivity is not checked here. */
+function checkPaths(scenario: Scenario, names: ScenarioIds): ValidationFailure | null {
   const seen = new Set<string>();
   for (const [index, { from, to, latency, classes }] of (scenario.paths ?? []).entries()) {
     const path = `paths.${index}`;
     if (!names.sites.has(from)) return unknown('site', from, `${path}.from`);
     if (!names.sites.has(to)) return unknown('site', to, `${path}.to`);
-    if (from === to) return contradiction(`${path}.to`, 'same', `${path}.from`);
+    if (from === to) return fieldConflict(`${path}.to`, 'same', `${path}.from`);
     if (seen.has(`${from}+${to}`)) return refused('duplicate', path, { id: `${from} ${to}` });
     seen.add(`${from}+${to}`);
     const problem =
@@ -114,24 +113,24 @@ function checkPaths(scenario: Scenario, names: Names): Refused | null {
   return null;
 }
 
-function checkInvariants({ invariants = [], strategies = {} }: Scenario): Refused | null {
-  const rules = new Set<string>([...MODES, ...Object.keys(strategies)]);
+function checkInvariants({ invariants = [], strategies = {} }: Scenario): ValidationFailure | null {
+  const guarantors = new Set<string>([...MODES, ...Object.keys(strategies)]);
   for (const [index, { promisedIn }] of invariants.entries()) {
-    const stranger = promisedIn.findIndex((rule) => !rules.has(rule));
-    if (stranger < 0) continue;
-    return unknown('mode', promisedIn[stranger]!, `invariants.${index}.promisedIn.${stranger}`);
+    const unknownAt = promisedIn.findIndex((rule) => !guarantors.has(rule));
+    if (unknownAt < 0) continue;
+    return unknown('mode', promisedIn[unknownAt]!, `invariants.${index}.promisedIn.${unknownAt}`);
   }
   return null;
 }
 
-function checkShown({ shown, services }: Scenario): Refused | null {
+function checkShown({ shown, services }: Scenario): ValidationFailure | null {
   if (!shown) return null;
   const service = Object.hasOwn(services, shown.service) ? services[shown.service] : undefined;
   if (!service) return unknown('service', shown.service, 'shown.service');
   return Object.hasOwn(service.initial, shown.key) ? null : unknown('key', shown.key, 'shown.key');
 }
 
-function checkHosts(scenario: Scenario, names: Names): Refused | null {
+function checkHosts(scenario: Scenario, names: ScenarioIds): ValidationFailure | null {
   for (const [index, host] of scenario.hosts.entries()) {
     if (!names.sites.has(host.site)) return unknown('site', host.site, `hosts.${index}.site`);
     const problem = host.disk && checkLatency(host.disk, `hosts.${index}.disk`);
@@ -140,13 +139,13 @@ function checkHosts(scenario: Scenario, names: Names): Refused | null {
   return null;
 }
 
-function checkCuts(scenario: Scenario, names: Names): Refused | null {
+function checkCuts(scenario: Scenario, names: ScenarioIds): ValidationFailure | null {
   for (const [index, cut] of scenario.cuts.entries()) {
     const path = `cuts.${index}`;
     const problem = checkIds(cut.fibres, names.fibres, 'fibre', `${path}.fibres`);
     if (problem) return problem;
     if (cut.where && cut.where.length !== cut.fibres.length) {
-      return contradiction(`${path}.where`, 'lengths', `${path}.fibres`);
+      return fieldConflict(`${path}.where`, 'lengths', `${path}.fibres`);
     }
     if (cut.oneWay && cut.groups.length === 0) return refused('missing', `${path}.groups.0`);
     for (const [side, group] of cut.groups.entries()) {
@@ -157,8 +156,8 @@ function checkCuts(scenario: Scenario, names: Names): Refused | null {
   return null;
 }
 
-/** Over uncut fibres the hosts of a service reach each other, and each client its host. */
-function checkReach(scenario: Scenario): Refused | null {
+/** Checks that, with no links cut, each service's hosts are connected and each client can reach its host. */
+function checkReach(scenario: Scenario): ValidationFailure | null {
   const siteOf = new Map(scenario.hosts.map((host) => [host.id, host.site]));
   const reachedFrom = reachOf(scenario);
   for (const [id, service] of Object.entries(scenario.services)) {
@@ -177,7 +176,7 @@ function checkReach(scenario: Scenario): Refused | null {
   return null;
 }
 
-/** For each site those it can reach: a flood over the fibres, remembered. */
+/** Returns a cached lookup of the sites reachable from a site. */
 function reachOf({ sites, fibres }: Scenario): (site: string) => ReadonlySet<string> {
   const neighbours = new Map<string, string[]>(sites.map((site) => [site.id, []]));
   for (const { a, b } of fibres) {
@@ -200,38 +199,37 @@ function reachOf({ sites, fibres }: Scenario): (site: string) => ReadonlySet<str
 const SECOND = 1_000_000;
 
 /**
- * A small file can ask for endless work: everybody sends everybody heartbeats every millisecond.
- * The estimate is rough and errs upwards: all pairs at the shortest timer, and a request with its
- * answer to every copy for each operation.
+ * Rejects scenarios with too many messages per second, which a small file can easily request. The estimate is a
+ * rough upper bound: heartbeats between all pairs, plus a request and reply per replica for each operation.
  */
-function checkTraffic(scenario: Scenario): Refused | null {
+function checkTraffic(scenario: Scenario): ValidationFailure | null {
   let traffic = 0;
-  const check = (path: string, perSecond: number): Refused | null => {
+  const check = (path: string, perSecond: number): ValidationFailure | null => {
     traffic += perSecond;
     return traffic > LIMITS.traffic ? refused('too-busy', path, { limit: LIMITS.traffic }) : null;
   };
   for (const service of resolveServices(scenario)) {
     const { id, protocol, hosts } = service;
-    const record = protocolNamed(wholeParts, protocol);
+    const record = protocolNamed(fullEngineParts, protocol);
     const pairs = hosts.length * (hosts.length - 1);
     const problem = check(
       `services.${id}.${protocol}.heartbeat`,
-      (pairs * SECOND) / record.heartbeat(groundOf(service, scenario)),
+      (pairs * SECOND) / record.heartbeat(protocolSetup(service, scenario)),
     );
     if (problem) return problem;
   }
   for (const [index, client] of scenario.clients.entries()) {
     const schedule = scheduleOf(scenario, client);
     if (!schedule) continue;
-    const copies = scenario.services[client.service]!.hosts.length;
+    const replicas = scenario.services[client.service]!.hosts.length;
     const problem = check(
       `clients.${index}.${client.workload ? 'workload.gapMin' : 'follows'}`,
-      (2 * copies * SECOND * (schedule.rush?.times ?? 1)) / schedule.gapMin,
+      (2 * replicas * SECOND * (schedule.rush?.times ?? 1)) / schedule.gapMin,
     );
     if (problem) return problem;
   }
   const { crowd } = scenario;
   if (!crowd) return null;
-  const copies = scenario.services[crowdService(scenario, crowd)]!.hosts.length;
-  return check('crowd.gapMin', (crowd.size * 2 * copies * SECOND) / crowd.gapMin);
+  const replicas = scenario.services[crowdService(scenario, crowd)]!.hosts.length;
+  return check('crowd.gapMin', (crowd.size * 2 * replicas * SECOND) / crowd.gapMin);
 }

@@ -1,13 +1,13 @@
-/** Interventions with every name resolved to an index, as the kernel takes them. */
+/** Resolves the names in an intervention to the indices that the kernel uses. */
 import type { HostPair } from '../kernel/pairs.ts';
-import type { ResolvedIntervention, Succeed } from '../kernel/spec.ts';
+import type { ResolvedIntervention, ModeTransition } from '../kernel/spec.ts';
 import { operationId } from '../model.ts';
-import type { Answering, Micros } from '../model.ts';
+import type { ProtocolInfo, Micros } from '../model.ts';
 import { replicasOn } from '../protocol/record.ts';
 import { parseSetPath } from './set-path.ts';
 import type { Intervention, Mode, Scenario } from './types.ts';
 
-/** A name that the scenario does not have. */
+/** A name that does not exist in the scenario. */
 interface Unknown {
   readonly unknown: string;
 }
@@ -27,14 +27,14 @@ function position(items: readonly { readonly id: string }[], id: string): number
   return found;
 }
 
-/** What a service runs from the moment at which it is given another mode, and how its replicas come to it. */
+/** Returns a service's protocol after a mode switch, and the function that converts its replicas. */
 export type Switching = (
   service: string,
   mode: Mode,
   at: Micros,
-) => { readonly protocol: Answering; readonly succeed: Succeed };
+) => { readonly protocol: ProtocolInfo; readonly succeed: ModeTransition };
 
-/** Indices in place of names; or the first name that means nothing. */
+/** Returns the intervention with indices instead of names, or the first unknown name. */
 export function resolveIntervention(
   scenario: Scenario,
   intervention: Intervention,
@@ -107,8 +107,8 @@ function resolve(
       const service = services.indexOf(act.service);
       const all = scenario.services[act.service]?.hosts;
       if (!all) throw new UnknownName(act.service);
-      const stranger = act.hosts.find((id) => !all.includes(id));
-      if (stranger !== undefined) throw new UnknownName(stranger);
+      const unknownHost = act.hosts.find((id) => !all.includes(id));
+      if (unknownHost !== undefined) throw new UnknownName(unknownHost);
       return { kind: 'members', at, service, members: replicasOn(all, act.hosts) };
     }
   }
@@ -143,7 +143,7 @@ function resolveMessage(
   };
 }
 
-/** Slots count the replicas of all services, in the scenario's order. */
+/** Resolves a client move to a slot. Slots number the replicas of all services in scenario order. */
 function resolveMove(
   scenario: Scenario,
   { at, client: id, host }: Extract<Intervention, { kind: 'move' }>,
@@ -156,7 +156,7 @@ function resolveMove(
       if (replica < 0) throw new UnknownName(host);
       const there = scenario.hosts[position(scenario.hosts, host)]!;
       const { host: homeHost, site: home } = scenario.clients[client]!;
-      // Back on the host it began with, it is where it lives: a small town may have no host.
+      // A client moved back to its original host returns to its home site, which may have no host.
       const place = position(scenario.sites, host === homeHost ? home : there.site);
       return { kind: 'move', at, client, slot: first + replica, replica, place };
     }

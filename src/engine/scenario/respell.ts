@@ -1,11 +1,11 @@
 /**
- * A scenario or a run as somebody typed it, in the spelling of a clean file. Files and options pass through
- * here once; links, the editor and the validators know only the clean spelling.
+ * Normalizes the spelling of hand-typed scenarios and runs. Files and options pass through here once; links, the
+ * editor and validators accept only the canonical spelling.
  */
 import * as v from 'valibot';
-import { KINDS } from '../data/index.ts';
-import type { Kind } from '../data/record.ts';
-import { LIMITS } from '../format/limits.ts';
+import { KINDS } from '../datatypes/index.ts';
+import type { Kind } from '../datatypes/record.ts';
+import { LIMITS } from '../validation/limits.ts';
 import {
   isFields,
   isOverlong,
@@ -13,25 +13,25 @@ import {
   matcher,
   respelled,
   respelledAt,
-} from '../format/spelling.ts';
-import type { Fields } from '../format/spelling.ts';
+} from '../validation/spelling.ts';
+import type { UnknownFields } from '../validation/spelling.ts';
 import { MODES } from '../protocol/modes.ts';
 import { BUILT_IN, builtIn } from './library/index.ts';
 import { AS_SHIPPED } from './presets.ts';
 import { runSchema, scenarioSchema } from './schema.ts';
 import { STRATEGY } from './strategies.ts';
 
-/** By the name of a field that refers to something: finds the declared name that a text means. */
+/** By reference field name: a function that finds the declared name matching a text. */
 type References = ReadonlyMap<string, (text: string) => string | undefined>;
 
 const idsOf = (list: unknown): string[] =>
   Array.isArray(list)
     ? list.flatMap((item) => (typeof item?.id === 'string' ? [item.id] : []))
     : [];
-const fieldsOf = (value: unknown): Fields => (isFields(value) ? value : {});
+const fieldsOf = (value: unknown): UnknownFields => (isFields(value) ? value : {});
 const namesIn = (value: unknown): string[] => Object.keys(fieldsOf(value));
 
-function referencesOf(scenario: Fields): References {
+function referencesOf(scenario: UnknownFields): References {
   const services = Object.values(fieldsOf(scenario['services']));
   const flows = services
     .flatMap((service) => Object.values(fieldsOf(fieldsOf(service)['keys'])))
@@ -58,7 +58,7 @@ function referencesOf(scenario: Fields): References {
   );
 }
 
-/** Each reference in the spelling of its declaration. `field` is the name under which `data` stands. */
+/** Respells each reference to match its declaration. `field` is the name of the field holding `data`. */
 function withReferences(data: unknown, references: References, field = ''): unknown {
   if (typeof data === 'string') return references.get(field)?.(data) ?? data;
   if (typeof data !== 'object' || data === null || isOverlong(data)) return data;
@@ -72,8 +72,8 @@ function withReferences(data: unknown, references: References, field = ''): unkn
   );
 }
 
-/** The schema lets any text or number into an act: what its fields are is up to the kinds of data. */
-function respelledAct(act: Fields, references: References): Fields {
+/** Respells a change of kind `act`, whose fields are defined by the data types rather than the schema. */
+function respelledAct(act: UnknownFields, references: References): UnknownFields {
   const forms = Object.values<Kind>(KINDS).flatMap(({ acts = [] }) => acts);
   const name = matcher(forms.map((form) => form.name))(String(act['name']));
   if (name === undefined || !isFields(act['fields'])) return act;
@@ -90,7 +90,11 @@ function respelledAct(act: Fields, references: References): Fields {
   return { ...act, name, fields };
 }
 
-function respelledSetting(setting: unknown, scenario: Fields, references: References): unknown {
+function respelledSetting(
+  setting: unknown,
+  scenario: UnknownFields,
+  references: References,
+): unknown {
   if (!isFields(setting) || typeof setting['path'] !== 'string' || !('value' in setting))
     return setting;
   const ofRun = matcher([STRATEGY, AS_SHIPPED])(setting['path']);
@@ -103,17 +107,21 @@ function respelledSetting(setting: unknown, scenario: Fields, references: Refere
   return { ...setting, path, value: withReferences(value, references, field) };
 }
 
-const respelledSettings = (settings: unknown, scenario: Fields, references: References): unknown =>
+const respelledSettings = (
+  settings: unknown,
+  scenario: UnknownFields,
+  references: References,
+): unknown =>
   Array.isArray(settings) && settings.length <= LIMITS.settings
     ? settings.map((setting) => respelledSetting(setting, scenario, references))
     : settings;
 
-/** `data` is nested no deeper than `LIMITS.depth`. The result still has to be validated. */
+/** Normalizes a scenario's spelling without validating it. `data` must be at most `LIMITS.depth` deep. */
 export function respelledScenario(data: unknown): unknown {
   const shaped = respelled(scenarioSchema, data);
   if (!isFields(shaped)) return shaped;
   const references = referencesOf(shaped);
-  const scenario = withReferences(shaped, references) as Fields;
+  const scenario = withReferences(shaped, references) as UnknownFields;
   if (!isFields(scenario['strategies'])) return scenario;
   const strategies = mapFields(
     scenario['strategies'],
@@ -123,7 +131,7 @@ export function respelledScenario(data: unknown): unknown {
   return { ...scenario, strategies };
 }
 
-/** The same of a run, whose scenario is its own or the name of a built-in one. */
+/** Normalizes the spelling of a run, whose scenario is inline or a built-in name. */
 export function respelledRun(data: unknown): unknown {
   if (!isFields(data)) return data;
   const { scenario: written, ...rest } = data;
@@ -131,7 +139,7 @@ export function respelledRun(data: unknown): unknown {
   const scenario = fieldsOf(name === undefined ? respelledScenario(written) : builtIn(name));
   const references = referencesOf(scenario);
   const run = mapFields(
-    respelled(runSchema, rest) as Fields,
+    respelled(runSchema, rest) as UnknownFields,
     (field) => field,
     (value, field) =>
       field === 'settings'
@@ -141,6 +149,6 @@ export function respelledRun(data: unknown): unknown {
   return { scenario: name ?? (isFields(written) ? scenario : written), ...run };
 }
 
-/** The name of the built-in scenario that a text means, if any. */
+/** The name of the built-in scenario that matches `text`, if any. */
 export const builtInName = (text: string): string | undefined =>
   matcher(BUILT_IN.map(({ name }) => name))(text);

@@ -1,36 +1,36 @@
-/** What comes out otherwise than with an older engine, as far as a run can feel it. */
-import type { Kind } from '../data/record.ts';
-import { LIMITS } from '../format/limits.ts';
-import { groundOf } from './ground.ts';
+/** Behaviour changes between engine revisions, and which runs each one affects. */
+import type { Kind } from '../datatypes/record.ts';
+import { LIMITS } from '../validation/limits.ts';
+import { protocolSetup } from './protocol-setup.ts';
 import { mergesAny } from './kinds.ts';
-import { wholeParts } from './parts.ts';
+import { fullEngineParts } from './parts.ts';
 import { protocolNamed } from './plain-parts.ts';
-import { resolveService, serviceUnder } from './presets.ts';
+import { resolveService, resolveServiceInMode } from './presets.ts';
 import type { ResolvedService } from './presets.ts';
 import type { Intervention, KeySettings, Scenario } from './types.ts';
 
 interface Played {
   readonly scenario: Scenario;
-  /** The scenario's own acts and those of hands. */
+  /** The scenario's timeline and the user's interventions. */
   readonly acts: readonly Intervention[];
-  /** Each service under every mode that it had. */
+  /** Each service, resolved once for every mode that it had. */
   readonly services: readonly ResolvedService[];
 }
 
-/** Whether the protocol of a service has that correction, and the service meets it. */
+/** Returns a test of whether any service's protocol reports being affected by the named change. */
 const corrected =
   (name: string) =>
   ({ scenario, services }: Played): boolean =>
     services.some((service) =>
-      protocolNamed(wholeParts, service.protocol).corrected?.[name]?.(
-        groundOf(service, scenario),
+      protocolNamed(fullEngineParts, service.protocol).corrected?.[name]?.(
+        protocolSetup(service, scenario),
         scenario.duration,
       ),
     );
 
-/** Services whose copies agree by one log. */
+/** The services that replicate by a log. */
 const logged = ({ services }: Played): readonly ResolvedService[] =>
-  services.filter(({ protocol }) => protocolNamed(wholeParts, protocol).agreesBy === 'log');
+  services.filter(({ protocol }) => protocolNamed(fullEngineParts, protocol).agreesBy === 'log');
 
 const hasDisks = ({ scenario, acts }: Played): boolean =>
   scenario.hosts.some(({ disk }) => disk !== undefined) ||
@@ -43,18 +43,18 @@ const hasKeys =
   ({ services }: Played): boolean =>
     services.flatMap(keysOf).some(holds);
 
-/** Services that merge data without a log. */
+/** The services that merge CRDTs without a log. */
 const merging = (played: Played): readonly ResolvedService[] =>
   played.services.filter(
     (service) => !logged(played).includes(service) && mergesAny(service.settings),
   );
 
-/** The most entries that any kind of data with a size limit is sure to take. */
-const ROOMY = 500;
+/** Every data type with a size limit holds at least this many entries. */
+const GUARANTEED_ENTRIES = 500;
 
-/** Whether a run can ask enough of one key to fill it; a text counts by its letters. */
+/** True if the run may make enough changes to fill one key. Text counts by characters. */
 function mayFill({ scenario, acts }: Played, { id, settings }: ResolvedService): boolean {
-  const kindOf = wholeParts.kindsOf(settings);
+  const kindOf = fullEngineParts.kindsOf(settings);
   const asked = new Map<string, number>();
   const count = (key: string, more: number) => asked.set(key, (asked.get(key) ?? 0) + more);
   for (const { service, workload } of scenario.clients) {
@@ -69,18 +69,18 @@ function mayFill({ scenario, acts }: Played, { id, settings }: ResolvedService):
     count(key, change.kind === 'act' ? String(change.fields['text'] ?? ' ').length : 1);
   }
   const isSized = ({ name, limited }: Kind): boolean => limited !== undefined && name !== 'shares';
-  return [...asked].some(([key, most]) => most > ROOMY && isSized(kindOf(key)));
+  return [...asked].some(([key, most]) => most > GUARANTEED_ENTRIES && isSized(kindOf(key)));
 }
 
-/** By name: the first revision that has it, and whether a run meets it. */
+/** Each behaviour change: the first revision that has it, and a test of whether it affects a run. */
 const DIFFERENCES = {
-  /** `move` takes the phone itself to the other place. */
+  /** `move` relocates the client itself to the new site. */
   'moved-phones': { since: 2, meets: ({ acts }) => acts.some(({ kind }) => kind === 'move') },
-  /** Whoever asks only some of the copies asks the nearest, by measured round trip. */
+  /** A coordinator that asks only some replicas picks the nearest by measured round trip. */
   'nearest-copies': { since: 3, meets: corrected('nearest-copies') },
-  /** Notes for a copy that is away do not grow too old; none are added once it has been away for too long. */
+  /** Stored hints never expire; no new ones are added after the hint window. */
   'kept-notes': { since: 3, meets: corrected('kept-notes') },
-  /** Reads repair before they answer, where the mode says so and the service nothing. */
+  /** Read repair is blocking if the mode says so and the service does not override it. */
   'repair-first': {
     since: 3,
     meets: ({ services }) =>
@@ -89,7 +89,7 @@ const DIFFERENCES = {
           readRepair === 'blocking' && settings.readRepair === undefined,
       ),
   },
-  /** What a cable loses is sent again. */
+  /** Messages lost on a link are retransmitted. */
   'sent-again': {
     since: 3,
     meets: ({ scenario, acts }) =>
@@ -98,30 +98,30 @@ const DIFFERENCES = {
         (act) => act.kind === 'storm' || (act.kind === 'set' && act.path.endsWith('.loss')),
       ),
   },
-  /** A Raft leader that decides alone stays in office. */
+  /** A Raft leader that is the sole voter does not step down. */
   'lone-leader': {
     since: 3,
     meets: (played) =>
       logged(played).some((service) => {
-        const { deciders } = protocolNamed(wholeParts, service.protocol);
-        return deciders(groundOf(service, played.scenario), '').length === 1;
+        const { deciders } = protocolNamed(fullEngineParts, service.protocol);
+        return deciders(protocolSetup(service, played.scenario), '').length === 1;
       }),
   },
-  /** As shipped, notes wait for their turn, not only for their copy. */
+  /** With as-shipped defaults, hints wait for the handoff timer even after their owner returns. */
   'notes-in-turn': { since: 4, meets: corrected('notes-in-turn') },
-  /** A Raft leader writes its disk while its followers write theirs. */
+  /** A Raft leader writes to disk in parallel with its followers. */
   'disks-together': {
     since: 3,
     meets: (played) => logged(played).length > 0 && hasDisks(played),
   },
-  /** A change of data that merges is on its coordinator's disk before it is sent. */
+  /** A CRDT change is on its coordinator's disk before it is sent. */
   'disk-first': { since: 5, meets: (played) => merging(played).length > 0 && hasDisks(played) },
-  /** Under client stamps, changes of data that merges are counted by replica. */
+  /** With client timestamps, CRDT changes are still counted by replica. */
   'merged-by-replica': {
     since: 5,
     meets: (played) => merging(played).some(({ settings }) => settings.dynamo?.stamp === 'client'),
   },
-  /** A refusal at a partition limit or for want of a share is a failure; a negative `add` meets both, too. */
+  /** A refusal at a partition limit or share limit is `failed`. Both limits also apply to a negative `add`. */
   'limits-fail': {
     since: 5,
     meets: hasKeys(
@@ -129,41 +129,43 @@ const DIFFERENCES = {
         kind === 'shares' || kind === 'terminal' || (join === 'merge' && limit !== undefined),
     ),
   },
-  /** A key that is full says so. */
+  /** A change to a full key fails with `size-limit`. */
   'size-limit': {
     since: 5,
     meets: (played) => played.services.some((service) => mayFill(played, service)),
   },
-  /** Two-phase commit tells a payer that there is too little. */
+  /** Two-phase commit reports insufficient funds to the payer. */
   'two-phase-funds': { since: 5, meets: hasKeys(({ kind }) => kind === 'two-phase') },
-  /** A half-open circuit breaker waits for its trial. */
+  /** A half-open circuit breaker admits no other request until its trial ends. */
   'one-trial': { since: 5, meets: corrected('one-trial') },
-  /** As shipped, Raft has etcd's sticky leader, stalling disk and request time-out. */
+  /** With as-shipped defaults, Raft has etcd's sticky leader, disk stalls and request timeout. */
   'like-etcd': { since: 5, meets: corrected('like-etcd') },
-  /** As shipped, a coordinator stamps by its clock alone. */
+  /** With as-shipped defaults, a coordinator stamps with its raw clock. */
   'bare-clock': { since: 5, meets: corrected('bare-clock') },
 } as const satisfies Record<
   string,
   { readonly since: number; readonly meets: (played: Played) => boolean }
 >;
 
-export type Difference = keyof typeof DIFFERENCES;
+export type EngineDifference = keyof typeof DIFFERENCES;
 
-/** What may come out otherwise than when an engine of this revision ran it. */
+/** The behaviour changes since `revision` that may affect this run. */
 export function differencesSince(
   revision: number,
   scenario: Scenario,
   interventions: readonly Intervention[],
-): readonly Difference[] {
+): readonly EngineDifference[] {
   const acts = [...scenario.timeline, ...interventions];
   const services = Object.entries(scenario.services).flatMap(([id, settings]) => [
     resolveService(id, settings),
     ...acts.flatMap((act) =>
-      act.kind === 'switch' && act.service === id ? serviceUnder(id, settings, act.mode) : [],
+      act.kind === 'switch' && act.service === id
+        ? resolveServiceInMode(id, settings, act.mode)
+        : [],
     ),
   ]);
   const played = { scenario, acts, services };
-  return (Object.keys(DIFFERENCES) as Difference[]).filter((name) => {
+  return (Object.keys(DIFFERENCES) as EngineDifference[]).filter((name) => {
     const { since, meets } = DIFFERENCES[name];
     return since > revision && meets(played);
   });

@@ -1,35 +1,34 @@
 /**
- * The valibot schema of scenarios and runs, version 1: shape and ranges. It must stay equal to
- * types.ts (asserted below); what refers to what is checked in references.ts. Every parse function
- * returns a value or a problem and never throws.
+ * The valibot schemas of version 1 scenarios and runs, asserted below to match types.ts. They check shape and
+ * ranges; references.ts checks references. Parse functions return a value or a problem and never throw.
  */
 import * as v from 'valibot';
 import {
   id,
   integer,
   key,
-  list,
+  listSchema,
   micros,
   number,
   shareOrTime,
-  text,
+  shortTextSchema,
   timer,
   title,
   word,
-} from '../format/fields.ts';
-import { latency } from '../format/latency.ts';
-import { LIMITS } from '../format/limits.ts';
-import { passed, refused } from '../format/problem.ts';
-import type { Parsed, Problem } from '../format/problem.ts';
-import type { Same } from '../format/same-type.ts';
-import { judgeShape, parseShape } from '../format/shape.ts';
+} from '../validation/fields.ts';
+import { latency } from '../validation/latency.ts';
+import { LIMITS } from '../validation/limits.ts';
+import { passed, refused } from '../validation/problem.ts';
+import type { Parsed, Problem } from '../validation/problem.ts';
+import type { Same } from '../validation/same-type.ts';
+import { judgeShape, parseShape } from '../validation/shape.ts';
 import { INVARIANTS } from '../measure/invariants.ts';
 import { PROTOCOLS } from '../protocol/index.ts';
 import { MODES } from '../protocol/modes.ts';
 import { keySettings } from './key-schema.ts';
 import { allReferenceProblems, checkReferences, checkRunReferences } from './references.ts';
 import { checkStrategies } from './strategies.ts';
-import type { Act, Intervention, Run, Scenario, TimelineEntry } from './types.ts';
+import type { ClientRequest, Intervention, Run, Scenario, TimelineEntry } from './types.ts';
 import { workload } from './workload-schema.ts';
 
 const rupees = integer(-LIMITS.money, LIMITS.money);
@@ -91,11 +90,11 @@ const level = v.picklist([
   'LOCAL_QUORUM',
   'EACH_QUORUM',
 ]);
-export const LEVELS = level.options;
+export const CONSISTENCY_LEVEL_NAMES = level.options;
 
 const levelOrCount = v.union([level, integer(1, LIMITS.hosts)], 'level');
 
-/** Each protocol's settings, under its name. */
+/** The optional settings schema of each protocol, by protocol name. */
 function settingsOf<T extends Record<string, { readonly settings: v.GenericSchema }>>(
   protocols: T,
 ): { [Name in keyof T]: v.ExactOptionalSchema<T[Name]['settings'], undefined> } {
@@ -109,7 +108,7 @@ function settingsOf<T extends Record<string, { readonly settings: v.GenericSchem
 const service = v.strictObject({
   mode,
   switchable: v.exactOptional(v.boolean()),
-  hosts: list(id, LIMITS.hosts, 1),
+  hosts: listSchema(id, LIMITS.hosts, 1),
   serviceMicros: v.exactOptional(micros(0, LIMITS.service)),
   initial: v.pipe(v.record(key, rupees), v.maxEntries(LIMITS.keys)),
   keys: v.exactOptional(v.record(key, keySettings)),
@@ -149,7 +148,7 @@ const crowd = v.strictObject({
   size: integer(0, LIMITS.clients),
   first: v.exactOptional(v.boolean()),
   service: v.exactOptional(id),
-  at: v.exactOptional(list(v.strictObject({ site: id, host: id }), LIMITS.hosts, 1)),
+  at: v.exactOptional(listSchema(v.strictObject({ site: id, host: id }), LIMITS.hosts, 1)),
   keys: v.exactOptional(integer(1, LIMITS.keys)),
   skew: v.exactOptional(number(0, LIMITS.skew)),
   balance: rupees,
@@ -166,10 +165,13 @@ const crowd = v.strictObject({
 
 const namedCut = v.strictObject({
   id,
-  fibres: list(id, LIMITS.fibres, 1),
-  where: v.exactOptional(list(integer(0, 1000), LIMITS.fibres)),
+  fibres: listSchema(id, LIMITS.fibres, 1),
+  where: v.exactOptional(listSchema(integer(0, 1000), LIMITS.fibres)),
   oneWay: v.exactOptional(v.boolean()),
-  groups: list(v.strictObject({ name: id, hosts: list(id, LIMITS.hosts, 1) }), LIMITS.hosts),
+  groups: listSchema(
+    v.strictObject({ name: id, hosts: listSchema(id, LIMITS.hosts, 1) }),
+    LIMITS.hosts,
+  ),
 });
 
 const change = v.variant('kind', [
@@ -178,12 +180,12 @@ const change = v.variant('kind', [
   v.strictObject({
     kind: v.literal('act'),
     name: word,
-    fields: v.record(word, v.union([text, integer(0, LIMITS.money)])),
+    fields: v.record(word, v.union([shortTextSchema, integer(0, LIMITS.money)])),
   }),
   v.strictObject({ kind: v.literal('set'), amount: rupees }),
 ]);
 
-const act: v.GenericSchema<unknown, Act> = v.variant('kind', [
+const act: v.GenericSchema<unknown, ClientRequest> = v.variant('kind', [
   v.strictObject({ kind: v.literal('check'), key }),
   v.strictObject({ kind: v.literal('change'), key, change }),
 ]);
@@ -192,17 +194,17 @@ export const interventions = v.variant('kind', [
   v.strictObject({
     kind: v.literal('cut'),
     at,
-    fibres: list(id, LIMITS.fibres, 1),
-    where: v.exactOptional(list(integer(0, 1000), LIMITS.fibres)),
+    fibres: listSchema(id, LIMITS.fibres, 1),
+    where: v.exactOptional(listSchema(integer(0, 1000), LIMITS.fibres)),
   }),
-  v.strictObject({ kind: v.literal('heal'), at, fibres: list(id, LIMITS.fibres, 1) }),
+  v.strictObject({ kind: v.literal('heal'), at, fibres: listSchema(id, LIMITS.fibres, 1) }),
   v.strictObject({ kind: v.literal('crash'), at, host: id }),
   v.strictObject({ kind: v.literal('restart'), at, host: id }),
   v.strictObject({ kind: v.literal('invoke'), at, client: id, act }),
   v.strictObject({
     kind: v.picklist(['block', 'unblock', 'hold', 'release']),
     at,
-    pairs: list(v.strictTuple([id, id]), LIMITS.hosts * LIMITS.hosts, 1),
+    pairs: listSchema(v.strictTuple([id, id]), LIMITS.hosts * LIMITS.hosts, 1),
   }),
   v.strictObject({ kind: v.picklist(['pause', 'resume']), at, host: id }),
   v.strictObject({
@@ -214,13 +216,13 @@ export const interventions = v.variant('kind', [
   v.strictObject({
     kind: v.literal('set'),
     at,
-    path: text,
+    path: shortTextSchema,
     value: shareOrTime,
   }),
   v.strictObject({
     kind: v.literal('storm'),
     at,
-    fibres: list(id, LIMITS.fibres, 1),
+    fibres: listSchema(id, LIMITS.fibres, 1),
     duration: at,
   }),
   v.strictObject({ kind: v.literal('move'), at, client: id, host: id }),
@@ -228,7 +230,7 @@ export const interventions = v.variant('kind', [
     kind: v.literal('members'),
     at,
     service: id,
-    hosts: list(id, LIMITS.hosts, 1),
+    hosts: listSchema(id, LIMITS.hosts, 1),
   }),
   v.strictObject({ kind: v.literal('switch'), at, service: id, mode }),
   v.strictObject({
@@ -263,37 +265,45 @@ const timelineEntry = v.variant(
 
 const invariant = v.strictObject({
   name: v.picklist(INVARIANTS),
-  promisedIn: list(v.union([mode, id]), MODES.length + LIMITS.strategies),
-  note: v.exactOptional(text),
+  promisedIn: listSchema(v.union([mode, id]), MODES.length + LIMITS.strategies),
+  note: v.exactOptional(shortTextSchema),
 });
 
 const finite = v.pipe(v.number(), v.finite('number'));
 
 export const setting = v.strictObject({
-  path: text,
-  value: v.union([text, finite, v.boolean(), list(v.union([text, finite]), LIMITS.keys)]),
+  path: shortTextSchema,
+  value: v.union([
+    shortTextSchema,
+    finite,
+    v.boolean(),
+    listSchema(v.union([shortTextSchema, finite]), LIMITS.keys),
+  ]),
 });
 
-/** The shape of a scenario; published as JSON Schema, and never applied but by the functions below. */
+/** The shape of a scenario, published as JSON Schema. Validate only through the functions below. */
 export const scenarioSchema = v.strictObject({
   version: v.literal(1),
   name: title,
   duration: at,
   detectionDelay: micros(0, LIMITS.latency),
   transport: v.exactOptional(v.picklist(['tcp', 'datagram'])),
-  sites: list(site, LIMITS.sites, 1),
-  fibres: list(fibre, LIMITS.fibres),
-  paths: v.exactOptional(list(path, LIMITS.sites * LIMITS.sites)),
+  sites: listSchema(site, LIMITS.sites, 1),
+  fibres: listSchema(fibre, LIMITS.fibres),
+  paths: v.exactOptional(listSchema(path, LIMITS.sites * LIMITS.sites)),
   remoteExtra: v.exactOptional(micros(0, LIMITS.latency)),
-  hosts: list(host, LIMITS.hosts, 1),
+  hosts: listSchema(host, LIMITS.hosts, 1),
   services: v.pipe(v.record(word, service), v.minEntries(1, 'some'), v.maxEntries(LIMITS.services)),
-  clients: list(client, LIMITS.clients),
+  clients: listSchema(client, LIMITS.clients),
   crowd: v.exactOptional(crowd),
-  cuts: v.exactOptional(list(namedCut, LIMITS.cuts), []),
-  timeline: v.exactOptional(list(timelineEntry, LIMITS.timeline), []),
-  invariants: v.exactOptional(list(invariant, INVARIANTS.length)),
+  cuts: v.exactOptional(listSchema(namedCut, LIMITS.cuts), []),
+  timeline: v.exactOptional(listSchema(timelineEntry, LIMITS.timeline), []),
+  invariants: v.exactOptional(listSchema(invariant, INVARIANTS.length)),
   strategies: v.exactOptional(
-    v.pipe(v.record(word, list(setting, LIMITS.settings, 1)), v.maxEntries(LIMITS.strategies)),
+    v.pipe(
+      v.record(word, listSchema(setting, LIMITS.settings, 1)),
+      v.maxEntries(LIMITS.strategies),
+    ),
   ),
   shown: v.exactOptional(v.strictObject({ service: id, key })),
   system: v.exactOptional(v.union([word, v.record(v.string(), v.unknown())])),
@@ -302,9 +312,9 @@ export const scenarioSchema = v.strictObject({
 export const runSchema = v.strictObject({
   scenario: v.union([word, scenarioSchema]),
   mode: v.exactOptional(mode),
-  settings: list(setting, LIMITS.settings),
+  settings: listSchema(setting, LIMITS.settings),
   seed: integer(0, Number.MAX_SAFE_INTEGER),
-  interventions: list(intervention, LIMITS.interventions),
+  interventions: listSchema(intervention, LIMITS.interventions),
   engineRevision: integer(1, 1_000_000),
 });
 
@@ -313,28 +323,28 @@ const restOfRun = v.omit(runSchema, ['scenario']);
 true satisfies Same<v.InferOutput<typeof scenarioSchema>, Scenario>;
 true satisfies Same<v.InferOutput<typeof runSchema>, Run>;
 
-/** What keeps a text from being a name, of a thing, a service or a wallet; null = it can be one. */
+/** Returns why `text` is not a valid id, service name or key; null if it is valid. */
 export function nameProblem(text: string, of: 'id' | 'word' | 'key'): Problem | null {
   const named = parseShape({ id, word, key }[of], text);
   return named.ok ? null : named.problem;
 }
 
-/** The same whatever its strategies say: a run has chosen one, or none. */
+/** Validates a scenario but not its strategies, for use once a run has applied its choice. */
 export function parseChosen(data: unknown): Parsed<Scenario> {
   const shape = parseShape(scenarioSchema, data);
   if (!shape.ok) return shape;
   return checkReferences(shape.value) ?? shape;
 }
 
-/** Validates a scenario that is already plain data. */
+/** Validates a scenario given as plain data. */
 export function parseScenario(data: unknown): Parsed<Scenario> {
   const parsed = parseChosen(data);
   return parsed.ok ? (checkStrategies(parsed.value, parseChosen) ?? parsed) : parsed;
 }
 
 /**
- * What is wrong with a scenario, as far as it can be seen at once: all of its shape, else the first of
- * every kind of reference. Empty exactly when `parseScenario` passes it.
+ * Returns all shape problems, or else the first problem of each reference check. Empty if and only if
+ * `parseScenario` accepts the data.
  */
 export function scenarioProblems(data: unknown): readonly Problem[] {
   const { value, problems } = judgeShape(scenarioSchema, data);
@@ -344,15 +354,15 @@ export function scenarioProblems(data: unknown): readonly Problem[] {
   return strategy ? [strategy.problem] : found;
 }
 
-/** One in which all that is wrong, if anything, can be put right by other values in its fields; else null. */
+/** Returns the scenario if its errors, if any, can be fixed by changing field values; otherwise null. */
 export function unfinishedScenario(data: unknown): Scenario | null {
   const { value, isBuilt } = judgeShape(scenarioSchema, data);
   return isBuilt ? (value as Scenario) : null;
 }
 
-/** Validates a run that is already plain data; its scenario may be a name (checked when resolved). */
+/** Validates a run given as plain data. A built-in scenario name is checked only when it is resolved. */
 export function parseRun(data: unknown): Parsed<Run> {
-  // First by itself: inside a union its problems would only be called "neither of the two".
+  // Validate an inline scenario separately, because a union would hide its specific errors.
   const own = (data as { readonly scenario?: unknown } | null | undefined)?.scenario;
   if (typeof own === 'object' && own !== null) {
     const scenario = parseScenario(own);
@@ -367,20 +377,20 @@ export function parseRun(data: unknown): Parsed<Run> {
   return run.ok ? inOrder(run.value) : run;
 }
 
-/** Validates all else that a run says, of a scenario that has been judged: an own one may be long. */
+/** Validates the rest of a run without revalidating its scenario, which may be large. */
 export function parseRunOf(scenario: Run['scenario'], rest: unknown): Parsed<Run> {
   const run = parseShape(restOfRun, rest);
   return run.ok ? inOrder({ scenario, ...run.value }) : run;
 }
 
 function inOrder(run: Run): Parsed<Run> {
-  // In the order in which they act: equal instants keep the order they were written in.
+  // Sort by time. The sort is stable, so simultaneous interventions keep their order.
   const value = { ...run, interventions: run.interventions.toSorted((a, b) => a.at - b.at) };
   if (typeof value.scenario === 'string') return passed(value);
   return checkRunReferences(value, value.scenario) ?? passed(value);
 }
 
-/** Validates the text of a scenario file. */
+/** Parses and validates the text of a scenario file. */
 export function loadScenario(text: string): Parsed<Scenario> {
   if (text.length > LIMITS.text)
     return refused('too-large', '', { limit: LIMITS.text, of: 'characters' });

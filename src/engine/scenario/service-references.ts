@@ -1,22 +1,22 @@
-/** Services: their hosts exist, and what is set of each protocol fits them. */
-import { checkIds, unknown } from '../format/checks.ts';
-import type { Refused } from '../format/checks.ts';
-import { refused } from '../format/problem.ts';
-import type { Unit } from '../data/board/units.ts';
-import { KINDS } from '../data/index.ts';
-import type { KindName } from '../data/index.ts';
-import type { Kind } from '../data/record.ts';
+/** Validates services: their hosts exist, and their key and protocol settings fit. */
+import { checkIds, unknown } from '../validation/checks.ts';
+import type { ValidationFailure } from '../validation/checks.ts';
+import { refused } from '../validation/problem.ts';
+import type { ValueUnit } from '../datatypes/board/units.ts';
+import { KINDS } from '../datatypes/index.ts';
+import type { KindName } from '../datatypes/index.ts';
+import type { Kind } from '../datatypes/record.ts';
 import { PROTOCOLS } from '../protocol/index.ts';
 import type { ProtocolRecord } from '../protocol/record.ts';
-import { actsOf } from './acts.ts';
+import { keyActForms } from './key-operations.ts';
 import { checkFlow } from './flow-references.ts';
-import { groundOf } from './ground.ts';
-import type { Names } from './names.ts';
+import { protocolSetup } from './protocol-setup.ts';
+import type { ScenarioIds } from './names.ts';
 import { resolveServices } from './presets.ts';
 import type { KeySettings, Scenario } from './types.ts';
 
-/** What people announce, and what they add to and take from; nothing else has a unit. */
-const UNITS_OF: Partial<Record<KindName, readonly Unit[]>> = {
+/** The units allowed for each data type. Other types have no unit. */
+const UNITS_OF: Partial<Record<KindName, readonly ValueUnit[]>> = {
   board: ['minutes', 'platform'],
   counter: ['likes', 'seats'],
   shares: ['likes', 'seats'],
@@ -24,41 +24,41 @@ const UNITS_OF: Partial<Record<KindName, readonly Unit[]>> = {
 
 const RECORDS: readonly ProtocolRecord[] = Object.values(PROTOCOLS);
 
-export function checkServices(scenario: Scenario, known: Names): Refused | null {
+export function checkServices(scenario: Scenario, known: ScenarioIds): ValidationFailure | null {
   for (const service of resolveServices(scenario)) {
     const path = `services.${service.id}`;
     const strange = checkIds(service.hosts, known.hosts, 'host', `${path}.hosts`);
     if (strange) return strange;
     const names = Object.keys(service.initial);
     const group = Object.keys(service.settings.keys ?? {}).find(
-      (beginning) => !names.some((key) => key.startsWith(beginning)),
+      (prefix) => !names.some((key) => key.startsWith(prefix)),
     );
     if (group !== undefined) return unknown('key', group, `${path}.keys.${group}`);
     const begun = names.find(
-      (key) => service.initial[key] !== 0 && actsOf(service.settings, key).length > 0,
+      (key) => service.initial[key] !== 0 && keyActForms(service.settings, key).length > 0,
     );
     if (begun !== undefined) {
       const parameters = { expected: '0', received: service.initial[begun]! };
       return refused('out-of-range', `${path}.initial.${begun}`, parameters);
     }
-    for (const [beginning, keys] of Object.entries(service.settings.keys ?? {})) {
-      const misfit = checkKind(keys, `${path}.keys.${beginning}`);
+    for (const [prefix, keys] of Object.entries(service.settings.keys ?? {})) {
+      const misfit = checkKind(keys, `${path}.keys.${prefix}`);
       if (misfit) return misfit;
     }
-    // Those that do not run it now may come to: its mode can be switched.
+    // Check every protocol's settings, since the mode can be switched.
     for (const { name, check } of RECORDS) {
-      const problem = check(groundOf(service, scenario, { protocol: name }), path);
+      const problem = check(protocolSetup(service, scenario, { protocol: name }), path);
       if (problem) return problem;
     }
   }
   return null;
 }
 
-/** Only what its kind of data can do with two versions, and counts. */
+/** Checks that a key group's options, join and unit are valid for its data type. */
 function checkKind(
   { kind, join = 'last-writer', unit, limit, every, flow }: KeySettings,
   path: string,
-): Refused | null {
+): ValidationFailure | null {
   const takesLimit = kind === 'ledger' || (kind === 'terminal' && limit !== 'share');
   if (limit !== undefined && !takesLimit)
     return refused('contradicts', `${path}.limit`, { with: `${path}.kind` });
@@ -70,7 +70,7 @@ function checkKind(
   const wrong = flow && checkFlow(flow, `${path}.flow`);
   if (wrong) return wrong;
   const { join: merges, siblings, greatest }: Kind = KINDS[kind];
-  // Shares that overwrite each other forget what was sold, and sell it again.
+  // Shares cannot use last-write-wins, which would forget sales and sell the same stock again.
   const joins = [
     ...(kind === 'shares' ? [] : ['last-writer']),
     ...(merges ? ['merge'] : []),

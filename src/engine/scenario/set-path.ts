@@ -1,17 +1,17 @@
-/** The closed list of what a `set` intervention may change. */
+/** The paths that a `set` intervention may change. */
 
-/** `loss`: a share, 0 to 1, of six decimals at most. `extra`, `disk`: whole micros. */
+/** `loss` is a probability with at most six decimals. `extra` and `disk` are whole microseconds. */
 export type SetWhat = 'loss' | 'extra' | 'disk';
 export interface SetTarget {
   readonly what: SetWhat;
-  /** Whose: a fibre's id, or a host's for `disk`. */
+  /** The link's id, or the host's id for `disk`. */
   readonly id: string;
 }
 
-/** What the share of a `set` is counted in: links carry whole numbers only. */
+/** Scale of a `loss` value in share links, which carry only integers. */
 export const SHARES = 1_000_000;
 
-/** `fibres.ID.loss`, `fibres.ID.extra` or `hosts.ID.disk`; null = no such path. */
+/** Parses `fibres.ID.loss`, `fibres.ID.extra` or `hosts.ID.disk`. Returns null for any other path. */
 export function parseSetPath(path: string): SetTarget | null {
   const [, fibre, what, host] =
     /^(?:fibres\.([\w-]+)\.(loss|extra)|hosts\.([\w-]+)\.disk)$/.exec(path) ?? [];

@@ -1,29 +1,29 @@
 /**
- * When copies that differ have had their chance to agree. Eventual consistency speaks of the end, so nobody
- * has broken it yet while a message, a hint or a round of comparing notes may still make them equal. It is
- * broken once the network has been whole, and nothing has hindered them or brought them closer, for as
- * long as each way in which they tell each other what they missed takes to have its turn.
+ * How long replicas get to converge. Eventual consistency is violated only once the network has been healthy, and
+ * the replicas have made no progress, for long enough that every repair mechanism has had its turn.
  */
 import { sample } from '../kernel/delay.ts';
 import type { Micros } from '../model.ts';
-import { groundOf } from './ground.ts';
-import { wholeParts } from './parts.ts';
+import { protocolSetup } from './protocol-setup.ts';
+import { fullEngineParts } from './parts.ts';
 import { protocolNamed } from './plain-parts.ts';
-import { serviceUnder } from './presets.ts';
+import { resolveServiceInMode } from './presets.ts';
 import type { Mode, Scenario } from './types.ts';
 
-/** What one election or one exchange writes, one after the other, on a slow day of the disk. */
+/** Sequential fsyncs in one election or exchange. Each is assumed to take the `SLOW` quantile. */
 const SYNCS = 4;
 const SLOW = 0.999;
 const SECOND: Micros = 1_000_000;
 
-/** For all services; Infinity where copies hear of what they missed only when somebody reads it. */
+/** The longest settling time of any service; Infinity if one has only read repair. */
 export function settlingTime(scenario: Scenario, modeOf: (service: string) => Mode): Micros {
   const rounds = Object.entries(scenario.services).map(([id, settings]) => {
-    const service = serviceUnder(id, settings, modeOf(id));
-    return protocolNamed(wholeParts, service.protocol).settles(groundOf(service, scenario));
+    const service = resolveServiceInMode(id, settings, modeOf(id));
+    return protocolNamed(fullEngineParts, service.protocol).settles(
+      protocolSetup(service, scenario),
+    );
   });
-  // Whoever has the slowest clock waits the longest by it.
+  // Timers take longest on the host with the slowest clock.
   const slowest = Math.min(0, ...scenario.hosts.map(({ clockDrift = 0 }) => clockDrift));
   const disks = scenario.hosts.map(({ disk }) => (disk ? sample(disk, SLOW) : 0));
   const waits = (Math.max(...rounds) * SECOND) / (SECOND + slowest);

@@ -1,18 +1,18 @@
-/** Who stays joined to whom when fibres are cut, and what the scenario calls each side. */
+/** Computes and names the sides of a partition. */
 import type { Availability, Period } from '../measure/measures.ts';
 import type { Scenario, Site } from './types.ts';
 
 export interface Side {
   /**
-   * The scenario's own name for exactly these hosts, else their regions and sites joined by '+'. A point of the
-   * compass is only said of a side that lies there.
+   * The scenario's name for exactly these hosts, or else their regions and sites joined by '+'. A compass name is
+   * used only if it is geographically true.
    */
   readonly name: string;
-  /** Host ids, in the scenario's order. */
+  /** Host ids, in scenario order. */
   readonly hosts: readonly string[];
 }
 
-/** Sites that stay joined, as a representative per site id. */
+/** Maps each site id to a representative of its connected component. */
 function componentsOf(scenario: Scenario, cut: ReadonlySet<string>): Map<string, string> {
   const root = new Map(scenario.sites.map((site) => [site.id, site.id]));
   for (const fibre of scenario.fibres) {
@@ -35,7 +35,7 @@ function nameOf(scenario: Scenario, hosts: readonly string[]): string {
   return directionOf(scenario, hosts, named.name) ?? places;
 }
 
-/** How far a place lies that way. In the order in which they are tried. */
+/** Each compass direction's coordinate function, in the order in which they are tried. */
 const COMPASS: Readonly<Record<string, (site: Site) => number>> = {
   north: ({ lat }) => lat,
   south: ({ lat }) => -lat,
@@ -43,22 +43,22 @@ const COMPASS: Readonly<Record<string, (site: Site) => number>> = {
   west: ({ lon }) => -lon,
 };
 
-/** `claimed`, else another way in which all of them lie beyond all others; null if there is none. */
+/** A direction in which these hosts lie beyond all others, preferring `claimed`; null if there is none. */
 function directionOf(
   { sites, hosts: all }: Scenario,
   hosts: readonly string[],
   claimed: string,
 ): string | null {
-  const farthest = (way: string, here: boolean): readonly number[] =>
+  const farthest = (direction: string, here: boolean): readonly number[] =>
     all
       .filter(({ id }) => hosts.includes(id) === here)
-      .flatMap(({ site }) => sites.filter(({ id }) => id === site).map(COMPASS[way]!));
-  const lies = (way: string): boolean =>
-    Math.min(...farthest(way, true)) > Math.max(...farthest(way, false));
+      .flatMap(({ site }) => sites.filter(({ id }) => id === site).map(COMPASS[direction]!));
+  const lies = (direction: string): boolean =>
+    Math.min(...farthest(direction, true)) > Math.max(...farthest(direction, false));
   return [claimed, ...Object.keys(COMPASS)].find(lies) ?? null;
 }
 
-/** Where hosts stand: a region in place of its sites, if all of them that have hosts are meant. */
+/** The hosts' sites, with a region named instead if all its sites with hosts are included. */
 function placesOf({ sites, hosts: all }: Scenario, hosts: readonly string[]): readonly string[] {
   const siteOf = new Map(all.map(({ id, site }) => [id, site]));
   const here = new Set(hosts.map((host) => siteOf.get(host)!));
@@ -72,7 +72,7 @@ function placesOf({ sites, hosts: all }: Scenario, hosts: readonly string[]): re
   return [...new Set(names)];
 }
 
-/** The sides in the order of the scenario's hosts; one side while nobody is cut off. */
+/** The partition's sides in host order. There is one side if nothing is cut off. */
 export function sidesOf(scenario: Scenario, cut: readonly string[]): Side[] {
   const component = componentsOf(scenario, new Set(cut));
   const members = new Map<string, string[]>();
@@ -83,7 +83,7 @@ export function sidesOf(scenario: Scenario, cut: readonly string[]): Side[] {
   return [...members.values()].map((hosts) => ({ name: nameOf(scenario, hosts), hosts }));
 }
 
-/** Sites without hosts whose clients can no longer reach the host they ask. */
+/** Sites without hosts whose clients can no longer reach their host. */
 export function strandedSites(scenario: Scenario, cut: readonly string[]): readonly string[] {
   const component = componentsOf(scenario, new Set(cut));
   const siteOf = new Map(scenario.hosts.map(({ id, site }) => [id, site]));
@@ -95,7 +95,7 @@ export function strandedSites(scenario: Scenario, cut: readonly string[]): reado
   return [...new Set(stranded.map(({ site }) => site))];
 }
 
-/** A side with its requests. One without hosts is a place whose clients are cut off from all replicas. */
+/** A side with its request counts. A side without hosts has only clients, cut off from all replicas. */
 export interface NamedSide extends Side, Availability {
   readonly id: number;
 }
@@ -104,10 +104,10 @@ export interface NamedPeriod extends Pick<Period, 'since' | 'until' | 'byPlace'>
   readonly sides: readonly NamedSide[];
 }
 
-/** By a period's list of cut fibres, which every copy of a run shares. */
+/** Cache keyed by a period's array of cut links, which all clones of a run share. */
 const named = new WeakMap<Period['cut'], readonly (Side & { readonly id: number })[]>();
 
-/** The sides that have hosts, in their order, then those that have only clients. */
+/** The sides with hosts, in host order, followed by those with only clients. */
 function sidesWithIds(scenario: Scenario, fibres: Period['cut']): (Side & { id: number })[] {
   const cut = fibres.map((fibre) => scenario.fibres[fibre]!.id);
   const component = componentsOf(scenario, new Set(cut));
@@ -132,6 +132,6 @@ export function namedPeriods(scenario: Scenario, periods: readonly Period[]): Na
   });
 }
 
-/** The partition in force, else the last one that ended; undefined if there never was one. */
+/** The current partition, or else the most recent one; undefined if there has been none. */
 export const latestPartition = <P extends NamedPeriod>(periods: readonly P[]): P | undefined =>
   periods.findLast(({ sides }) => sides.length > 1);

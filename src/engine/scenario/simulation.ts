@@ -1,74 +1,74 @@
 /**
- * The engine's facade: one Run, simulated. What the worker, the command line and the tests use.
- * (Interfaces here; `createSimulation` lives in compose.ts.)
+ * The engine's public interface: a simulation of one Run, used by the worker, the CLI and the tests.
+ * `createSimulation` is in compose.ts.
  */
 import type { SessionStatus } from '../checker/verdict.ts';
-import type { ChronicleLine } from '../chronicle/happenings.ts';
-import type { Moments } from '../chronicle/moments.ts';
-import type { Shown } from '../data/record.ts';
+import type { LogEvent } from '../event-log/happenings.ts';
+import type { Moments } from '../event-log/moments.ts';
+import type { DisplayValue } from '../datatypes/record.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { History } from '../history/recorder.ts';
 import type { Flight, ReplicaView } from '../kernel/ports.ts';
-import type { Measures } from '../measure/measures.ts';
-import type { Part } from '../measure/part.ts';
+import type { PartMeasures } from './deprecated-bill.ts';
+import type { KeySubset } from '../measure/key-subset.ts';
 import type { Content, ClientId, Key, Micros, OperationId, ReplicaFacts, Value } from '../model.ts';
-import type { Inside, Powers } from '../protocol/record.ts';
+import type { ReplicaInspection, ReadWriteAbility } from '../protocol/record.ts';
 import type { Flows } from './flows.ts';
-import type { Look } from './look.ts';
+import type { ReplicaReadStatus } from './read-availability.ts';
 import type { Intervention, MessageName, Mode, Run, Scenario } from './types.ts';
 
 export type * from '../measure/measures.ts';
-export type { Look } from './look.ts';
+export type { ReplicaReadStatus } from './read-availability.ts';
 
-/** Why an intervention was refused instead of recorded (one that changes nothing). */
-export type Refusal =
+/** Why an intervention was rejected instead of recorded. */
+export type InterventionRefusal =
   { kind: 'changes-nothing' } | { kind: 'in-the-past' } | { kind: 'unknown-entity'; what: string };
 
-/** An event worth a sentence: a protocol note or a kernel fact, with its moment. */
+/** A timestamped protocol note or kernel event that can be described to the user. */
 export interface NoteRecord {
   readonly time: Micros;
-  /** Replica slot, or -1. */
+  /** Replica slot, or -1 if the event concerns no replica. */
   readonly slot: number;
   readonly note: { readonly kind: string; readonly [parameter: string]: unknown };
 }
 
-/** Faults in force, by the scenario's ids; what is as the scenario has it is left out. */
+/** Active faults, keyed by scenario ids. Lists only deviations from the scenario's baseline. */
 export interface Faults {
-  /** Directed pairs of hosts: what the first sends dies, or waits, where it reaches the second. */
+  /** Directed host pairs whose messages are dropped (`blocked`) or queued (`held`) on arrival. */
   readonly blocked: readonly (readonly [from: string, to: string])[];
   readonly held: readonly (readonly [from: string, to: string])[];
   readonly fibres: Readonly<Record<string, FibreFault>>;
   readonly hosts: Readonly<Record<string, HostFault>>;
-  /** Clients who were moved, and the host they use now. */
+  /** Maps each moved client to its current host. */
   readonly moved: Readonly<Record<string, string>>;
-  /** Absent while no hand has touched a single message. */
+  /** Undefined until an intervention targets an individual message. */
   readonly messages?: MessageFaults;
 }
 
 export interface MessageFaults {
-  /** By the numbers of their flights, those that a hand holds. */
+  /** Messages held by an intervention, keyed by flight number. */
   readonly held: Readonly<Record<number, MessageName>>;
-  /** When hands acted on a message that does not exist in this run. */
+  /** Times of interventions whose target message does not exist in this run. */
   readonly inVain: readonly Micros[];
 }
 
-/** A fibre that somebody has changed, or that is in a storm. */
+/** State of a link that an intervention has degraded or that is in a storm. */
 export interface FibreFault {
-  /** Probability that a message entering it is lost, a storm's share not counted. */
+  /** Probability that a message entering the link is lost, excluding storm losses. */
   readonly loss: number;
-  /** Micros added to every crossing. */
+  /** Extra one-way latency, in microseconds. */
   readonly extra: Micros;
-  /** When the storm over it ends; null = none. */
+  /** End time of the link's storm, or null if there is none. */
   readonly stormUntil: Micros | null;
 }
 
 export interface HostFault {
   readonly paused: boolean;
-  /** Messages that wait for it to resume. */
+  /** Number of messages queued until the host resumes. */
   readonly waiting: number;
-  /** What its clock shows beyond the true time, in micros. */
+  /** Offset of the host's clock from true time, in microseconds. */
   readonly clockOffset: Micros;
-  /** Micros added to every sync of its disk. */
+  /** Extra latency of each disk sync, in microseconds. */
   readonly diskExtra: Micros;
 }
 
@@ -79,82 +79,91 @@ export interface Simulation {
   readonly now: Micros;
   /** Events processed so far. */
   readonly events: number;
-  /** Messages handed to the network so far, client legs included, and their fates. */
+  /** Message counts so far, including client requests and replies. */
   readonly messages: { readonly sent: number; readonly delivered: number; readonly lost: number };
   /** Processes every event with time <= t. */
   runUntil(t: Micros): void;
-  /** Time of the next event or scripted act, or Infinity. */
+  /** Time of the next event or scripted intervention, or Infinity if there is none. */
   nextAt(): Micros;
-  /** Adds an intervention at `at` > now. Refuses, with a reason, one that would change nothing. */
-  intervene(intervention: Intervention): Refusal | null;
   /**
-   * Feeds one that a Run has recorded, as if it had been in the Run from the start: unjudged, since
-   * under another rule the same hand may change nothing. Throws when `at` is past or a name unknown.
+   * Schedules an intervention with `at` > now. Returns the reason if it is rejected (for example, as a no-op),
+   * otherwise null.
+   */
+  intervene(intervention: Intervention): InterventionRefusal | null;
+  /**
+   * Schedules a recorded intervention as if it had been in the Run from the start. Skips the no-op check, because
+   * it may have no effect in another mode. Throws if `at` is in the past or an id is unknown.
    */
   replay(intervention: Intervention): void;
   clone(): Simulation;
-  /** 16 hex digits over every event so far. */
+  /** Hash of all events so far, as 16 hex digits. */
   traceHash(): string;
-  /** First 32 bits of it, unsigned: what a link carries. */
+  /** The first 32 bits of the trace hash, unsigned. Stored in share links. */
   prefixHash(): number;
 
   readonly history: readonly OperationRecord[];
-  /** The same for who looks at a few: no array is made of them. */
+  /** Indexed access to the history, without building an array. */
   readonly operations: Pick<History, 'length' | 'at' | 'ofClient'>;
-  /** Operations made by hand, in the order of invocation. */
+  /** Operations invoked by interventions rather than by workloads, in invocation order. */
   readonly hands: readonly OperationRecord[];
   operation(id: OperationId): OperationRecord | undefined;
-  /** What replicas noted; nothing unless the simulation was told to keep it. */
+  /** Notes recorded by replicas. Empty unless the simulation was created with note recording on. */
   readonly notes: readonly NoteRecord[];
-  /** When they noted anything, and when others led than before; nothing where no chronicle is kept. */
+  /** Times of replica notes and of leader changes. Empty if the event log is off. */
   readonly moments: Pick<Moments, 'times' | 'led'>;
-  /** What happened, as lines to be told: the newest, oldest first. Bounded. */
-  readonly chronicle: readonly ChronicleLine[];
-  /** `part`: of some keys of one service alone; messages, samples and convergence are always everybody's. */
-  measures(part?: Part): Measures;
-  /** How a client stands with the four session guarantees. */
+  /** The most recent events of the bounded event log, oldest first. */
+  readonly chronicle: readonly LogEvent[];
+  /**
+   * `part` restricts the metrics to some keys of one service. Messages, samples and convergence always cover the
+   * whole run.
+   */
+  measures(part?: KeySubset): PartMeasures;
+  /** The client's status for each of the four session guarantees. */
   session(client: ClientId): SessionStatus;
 
-  /** Replicas by slot; facts and the value of a key, for signs. */
+  /** Replicas, indexed by slot. */
   readonly replicas: readonly ReplicaView[];
   facts(slot: number): ReplicaFacts | undefined;
   held(slot: number, key: Key): Value | undefined;
-  /** What a key holds before any operation. */
+  /** The initial content of a key. */
   begins(service: string, key: Key): Content;
-  /** What is shown of this key where it is more than rupees; else null. */
-  show(service: string, key: Key, content: Content): Shown | null;
-  /** Whether who knows `content` would see something else if they knew `other`, too: where the key merges. */
+  /** Display form of a key's content, or null if the key holds a plain rupee balance. */
+  show(service: string, key: Key, content: Content): DisplayValue | null;
+  /** For a mergeable key: true if merging `other` into `content` would change the visible value. */
   lacks(service: string, key: Key, content: Content, other: Content): boolean;
-  /** By slot, what somebody is told who looks there now; null: nothing. Of other services' slots, too. */
-  looks(service: string, key: Key): readonly (Look | null)[];
-  /** The newest that it keeps for another replica in whose place it stands. */
+  /**
+   * What a read at each replica would return now (null if nothing), indexed by slot. The array spans the slots of
+   * all services.
+   */
+  looks(service: string, key: Key): readonly (ReplicaReadStatus | null)[];
+  /** The newest value that this replica stores as a hint for another replica. */
   hinted(slot: number, key: Key): Value | undefined;
-  /** Composed of the whole engine: its services may be given another mode. */
+  /** True if built with the full engine, which is required to switch a service's mode. */
   readonly whole: boolean;
-  /** The mode that a service has now: somebody may have switched it. */
+  /** The service's current mode, after any mode switches. */
   mode(service: string): Mode;
-  /** Hosts that keep a copy of a service's key. */
+  /** Hosts that store a replica of the key. */
   keepers(service: string, key: Key): readonly string[];
   /**
-   * Hosts that decide about a key by more than half of each group, as far as those `among` know: each
-   * side of a cut may have heard another word. Under Dynamo, those that keep it.
+   * Voter groups for a key, as known to the hosts in `among`; a decision needs a majority of each group. Each side
+   * of a partition may know a different configuration. Under Dynamo, the key's replicas.
    */
   deciders(service: string, key: Key, among: readonly string[]): readonly (readonly string[])[];
   /**
-   * What each of a service's hosts among `joined` could do for a client if it heard none but them; null
-   * under Raft, where deciders tell.
+   * Which operations each of the service's hosts in `joined` could serve if it reached only those hosts. Null
+   * under Raft: use `deciders` there.
    */
-  powers(service: string, key: Key, joined: readonly string[]): readonly Powers[] | null;
-  /** All that the inspector shows of a replica; undefined while it is down. */
-  inside(slot: number): Inside | undefined;
-  /** In flight now, and those that died within the last `recentDeaths` (2 s at most). */
+  powers(service: string, key: Key, joined: readonly string[]): readonly ReadWriteAbility[] | null;
+  /** The replica's state for the inspector, or undefined while the replica is down. */
+  inside(slot: number): ReplicaInspection | undefined;
+  /** Messages in flight, plus those lost within the last `recentDeaths` (at most 2 s). */
   flights(recentDeaths: Micros): readonly Flight[];
-  /** By host: inputs that wait or are being worked on; 0 where nothing takes time. */
+  /** Number of inputs queued or in progress at each host; 0 for hosts with no service time. */
   readonly queues: readonly number[];
-  /** Cut fibres now: per mille position, or -1 when whole. Indexed like scenario.fibres. */
+  /** Position of each link's cut in per mille, or -1 if intact. Indexed like scenario.fibres. */
   readonly cuts: readonly number[];
-  /** What else is wrong now, beyond cuts and crashes. */
+  /** Active faults other than link cuts and crashes. */
   readonly faults: Faults;
-  /** Null: no service calls another. */
+  /** Calls between services, or null if no service calls another. */
   readonly flows: Flows | null;
 }

@@ -1,20 +1,20 @@
-/** A scenario's strategies: named sets of settings, of which a run chooses one by a setting of its own. */
-import type { Refused } from '../format/checks.ts';
-import { passed, refused } from '../format/problem.ts';
-import type { Parsed, Problem } from '../format/problem.ts';
+/** Strategies are named sets of settings in a scenario. A run selects one with its `strategy` setting. */
+import type { ValidationFailure } from '../validation/checks.ts';
+import { passed, refused } from '../validation/problem.ts';
+import type { Parsed, Problem } from '../validation/problem.ts';
 import { assign } from './assign.ts';
 import type { Run, Scenario, Setting } from './types.ts';
 
-/** The setting of a run that chooses one; no field of the scenario. */
+/** Path of the run setting that selects a strategy. Not a scenario field. */
 export const STRATEGY = 'strategy';
 
 const NONE: readonly Setting[] = [];
 
-/** The strategy that a run has chosen last, if any. */
+/** The last strategy selected in the run's settings, or null. */
 export const strategyOf = ({ settings }: Pick<Run, 'settings'>): Setting['value'] | null =>
   settings.findLast(({ path }) => path === STRATEGY)?.value ?? null;
 
-/** What it sets, before all that the run says besides. */
+/** Settings of the selected strategy. They apply before the run's mode and other settings. */
 export function settingsOfStrategy(
   { strategies = {} }: Scenario,
   run: Run,
@@ -31,40 +31,40 @@ export function settingsOfStrategy(
       });
 }
 
-/** A scenario that offers no strategy, so that none owes anything. */
-function alone(scenario: Scenario): Scenario {
+/** Removes the scenario's strategies, and their names from each invariant's `promisedIn`. */
+function withoutStrategies(scenario: Scenario): Scenario {
   const { strategies, invariants, system: _, ...rest } = scenario;
-  const owed = invariants?.map((each) => ({
+  const remaining = invariants?.map((each) => ({
     ...each,
     promisedIn: each.promisedIn.filter((rule) => !Object.hasOwn(strategies ?? {}, rule)),
   }));
-  return { ...rest, ...(owed && { invariants: owed }) };
+  return { ...rest, ...(remaining && { invariants: remaining }) };
 }
 
 /**
- * The first setting of a strategy that does not fit the scenario that offers it: whoever wrote it is told now,
- * and not whoever chooses it. `judge`: what is wrong with a scenario.
+ * Reports the first strategy setting that makes the scenario invalid, so that the author sees the error rather
+ * than a user who selects the strategy later.
  */
 export function checkStrategies(
   scenario: Scenario,
-  judge: (scenario: unknown) => Parsed<unknown>,
-): Refused | null {
+  validate: (scenario: unknown) => Parsed<unknown>,
+): ValidationFailure | null {
   const { strategies = {} } = scenario;
   for (const [name, settings] of Object.entries(strategies)) {
-    /** With the first so many of them; `in`: whether a path or what is put there is at fault. */
+    /** Validates the scenario with the first `count` settings. `in` blames the path or the value. */
     const wrongWith = (count: number): (Problem & { in: 'path' | 'value' }) | null => {
-      const draft = JSON.parse(JSON.stringify(alone(scenario))) as Scenario;
+      const draft = JSON.parse(JSON.stringify(withoutStrategies(scenario))) as Scenario;
       for (const { path, value } of settings.slice(0, count)) {
         const refusal = assign(draft, path, value);
         if (refusal) return { ...refusal.problem, in: 'path' };
       }
-      const judged = judge(draft);
-      if (judged.ok) return null;
-      return { ...judged.problem, in: judged.problem.kind === 'unknown-field' ? 'path' : 'value' };
+      const result = validate(draft);
+      if (result.ok) return null;
+      return { ...result.problem, in: result.problem.kind === 'unknown-field' ? 'path' : 'value' };
     };
     const wrong = wrongWith(settings.length);
     if (!wrong) continue;
-    // Some fit only together: the last one with which it no longer did.
+    // Some settings are valid only together, so blame the one after the longest valid prefix.
     const at = settings.findLastIndex((_, before) => !wrongWith(before));
     return refused(wrong.kind, `strategies.${name}.${at}.${wrong.in}`, wrong.parameters);
   }

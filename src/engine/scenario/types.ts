@@ -1,37 +1,36 @@
 /**
- * A run as data: Run = Scenario + mode + settings + seed + interventions + engineRevision. Everything here is
- * plain JSON. The valibot schema in schema.ts validates it and must stay equal to these types.
+ * Run = scenario + mode + settings + seed + interventions + engineRevision, all plain JSON. The valibot schema in
+ * schema.ts validates these types and must match them.
  */
-import type { Latency } from '../format/latency.ts';
-import type { Level } from '../format/level.ts';
+import type { LatencySpec } from '../validation/latency.ts';
+import type { ConsistencyLevelName } from '../validation/level.ts';
 import type { InvariantName } from '../measure/invariants.ts';
 import type { Change, Key, MessageClass, Micros, Replacement } from '../model.ts';
 import type { ProtocolSettings } from '../protocol/index.ts';
 import type { Mode } from '../protocol/modes.ts';
 import type { KeySettings } from './key-schema.ts';
 
-export type { KeySettings, Latency, Level, Mode };
+export type { KeySettings, LatencySpec, ConsistencyLevelName, Mode };
 
-/** Bumped whenever a golden trace changes or an older run would come out otherwise; revisions.ts says how. */
+/** Bumped when a golden trace or the outcome of an older run changes. See revisions.ts. */
 export const ENGINE_REVISION = 5;
 
 /**
- * What a message is for. Where question and answer share a class, the answer is told apart:
- * `vote-reply` is the answer to a request for a vote. `copy-reply` acknowledges a copy; where it has no
- * latency of its own it takes that of `answer`.
+ * Message class for latency lookup. Replies that share a class with their request get a `-reply` class.
+ * `copy-reply` acknowledges a replicated write and defaults to the latency of `answer`.
  */
 export type LatencyClass =
   MessageClass | 'vote-reply' | 'beat-reply' | 'repair-reply' | 'copy-reply';
-export type ClassLatencies = Partial<Record<LatencyClass, Latency>>;
+export type ClassLatencies = Partial<Record<LatencyClass, LatencySpec>>;
 
 /**
- * How long a message takes from the site `from` to the site `to`, in place of the sum over the fibres
- * of its way. A longer way than the shortest takes longer in proportion.
+ * Latency from site `from` to site `to`, overriding the sum over the route's links. Scaled up in proportion when
+ * the route is longer than the shortest one.
  */
 export interface PathLatency {
   from: string;
   to: string;
-  latency: Latency;
+  latency: LatencySpec;
   classes?: ClassLatencies;
 }
 
@@ -48,20 +47,20 @@ export interface Fibre {
   /** Site ids. */
   a: string;
   b: string;
-  /** One way, from a to b and from b to a. Routes are chosen by it alone. */
-  latency: Latency;
-  /** From b to a, where that way takes another time. */
-  reverse?: Latency;
-  /** By class of message, both ways, in place of `latency` and `reverse`. */
+  /** One-way latency in both directions. Routing uses only this value. */
+  latency: LatencySpec;
+  /** Latency from b to a, if it differs from `latency`. */
+  reverse?: LatencySpec;
+  /** Latency per message class, in both directions. Overrides `latency` and `reverse`. */
   classes?: ClassLatencies;
-  /** Probability 0..1 that a message entering is lost; see `transport`. */
+  /** Probability (0..1) that a message entering the link is lost. See `Scenario.transport`. */
   loss?: number;
   /**
-   * Probability 0..1 that a message between two hosts, entering here first, arrives twice. Requests that
-   * are passed on and their answers never do: "failed" must stay certain.
+   * Probability (0..1) that a host-to-host message whose first hop is this link arrives twice. Forwarded requests
+   * and their replies are never duplicated, so "failed" stays definite.
    */
   duplication?: number;
-  /** Bytes a second, each way: larger messages take longer. Absent = size takes no time. */
+  /** Bandwidth in bytes per second in each direction. Undefined means unlimited. */
   capacity?: number;
   /** Only changes how the map draws it. Absent: a cable. */
   medium?: 'satellite';
@@ -70,142 +69,142 @@ export interface Fibre {
 export interface Host {
   id: string;
   site: string;
-  /** Journal sync: latency of one group commit; absent = 0, effects leave at once. */
-  disk?: Latency;
-  /** Clock offset in micros (coordinators stamp with it). */
+  /** Latency of one journal sync (group commit). Undefined means 0: effects are released at once. */
+  disk?: LatencySpec;
+  /** Clock offset in microseconds. Affects the timestamps that coordinators assign. */
   clockOffset?: Micros;
-  /** Micros that its clock gains in a true second, its timers with it; negative: it runs slow. */
+  /** Microseconds that the host's clock and timers gain per true second. Negative means slow. */
   clockDrift?: number;
-  /** Work on one input of any service here, in place of the service's own; absent = the service's. */
+  /** Processing time per input on this host. Overrides each service's `serviceMicros`. */
   serviceMicros?: Micros;
-  /** How many inputs may wait here; one more is refused (`overload`). Default 32. */
+  /** Maximum number of queued inputs; further ones are rejected with `overload`. Default 32. */
   queue?: number;
 }
 
-/** Each protocol's own settings stand under its name. */
+/** Protocol-specific settings are nested under the protocol's name. */
 export interface ServiceSettings extends ProtocolSettings {
-  /** Which protocol runs, and how: protocol/modes.ts. */
+  /** Selects the protocol and its preset. See protocol/modes.ts. */
   mode: Mode;
-  /** Whether `--mode` and the rule switch apply to this service. */
+  /** Whether `--mode` and the UI's mode switch apply to this service. */
   switchable?: boolean;
   hosts: string[];
-  /** Work on one input at each of its hosts; absent = none, nothing ever waits. */
+  /** Processing time per input at each host. Undefined means 0, so inputs never queue. */
   serviceMicros?: Micros;
   /** Initial data per key. */
   initial: Record<Key, number>;
-  /** What keys hold that are no wallets, by their names or the beginning that several share. */
+  /** Data types of keys that are not wallets, by key name or key prefix. */
   keys?: Record<Key, KeySettings>;
-  /** How its people's phones ask what became of a payment that is Pending; absent = only their owners do. */
+  /** How phones poll the status of a pending payment. Undefined means only manual checks. */
   checks?: Checks;
-  /** Overrides of the mode's preset: */
-  read?: Level | number;
-  write?: Level | number;
+  /** `read`, `write`, `quorum` and `readRepair` override the mode's preset. */
+  read?: ConsistencyLevelName | number;
+  write?: ConsistencyLevelName | number;
   quorum?: 'strict' | 'sloppy';
   readRepair?: 'off' | 'async' | 'blocking';
 }
 
-/** No check waits for the reply to the one before. */
+/** Polling schedule for a pending payment. A poll does not wait for the previous poll's reply. */
 export interface Checks {
-  /** From Pending to the first check, and from that to the second. */
+  /** Delay from Pending to the first poll. `pause` is the delay from the first poll to the second. */
   first: Micros;
   pause: Micros;
-  /** Each further pause is so many times the one before. */
+  /** Backoff factor applied to each further pause. */
   growth: number;
-  /** Checks for one payment. */
+  /** Maximum number of polls per payment. */
   most: number;
 }
 
-/** A client: a phone (named, acts by hand) or one of a crowd (has a workload). */
+/** A client: either a named phone driven by interventions, or a crowd member with a workload. */
 export interface ClientSettings {
   id: string;
-  /** Where the person is; must be a site id or carry its own coordinates via `lon`/`lat`. */
+  /** The client's site id. `lon` and `lat` optionally give the client its own coordinates. */
   site: string;
   lon?: number;
   lat?: number;
   service: string;
   /** Host that coordinates for this client. */
   host: string;
-  /** One-way time between the client and its host's site. */
-  access: Latency;
+  /** One-way latency between the client and its host's site. */
+  access: LatencySpec;
   /** Deadline of one operation. */
   deadline: Micros;
-  /** Its phone offers no change: who looks at a station's board announces nothing. */
+  /** True if the client's phone offers only reads, such as a viewer of a station board. */
   onlyReads?: boolean;
   /** How often to retry a failed operation before the deadline; 0 = never. */
   retries?: number;
   /**
-   * How long without any answer until the same request is sent again, as often as `retries` says; whoever
-   * has seen it must not do it twice. Absent = only what was refused is tried again.
+   * Timeout after which an unanswered request is resent, up to `retries` times; receivers must deduplicate it.
+   * Undefined means only rejected requests are retried.
    */
   retryAfter?: Micros;
   /** Wallet key of a named phone. */
   key?: Key;
   workload?: Workload;
-  /** Reads what another client wrote; in place of a workload. */
+  /** Makes this client read back another client's writes. Replaces `workload`. */
   follows?: Follows;
 }
 
-/** Every acknowledged change of `client` is read back here, `after` micros after it was answered. */
+/** Reads back each acknowledged write of `client`, `after` microseconds after its reply. */
 export interface Follows {
   client: string;
   after: Micros;
 }
 
-/** Open loop: operation i has its instant, kind and key drawn from (client, i). */
+/** Open-loop workload: the time, kind and key of operation i are drawn from (client, i). */
 export interface Workload {
   kind: 'open-loop';
   gapMin: Micros;
   gapMax: Micros;
   start: Micros;
-  /** Absent = until the end. */
+  /** Undefined means until the end of the run. */
   end?: Micros;
   keys: Key[];
-  /** Whole-number weight of each key; absent = all alike. */
+  /** Integer weight of each key. Undefined means uniform. */
   weights?: number[];
-  /** Share of checks (reads), 0..1; the rest are payments. */
+  /** Fraction of operations (0..1) that are reads; the rest are payments. */
   readShare: number;
   /** Payments are uniform whole rupees in [payMin, payMax]. */
   payMin: number;
   payMax: number;
-  /** Changes set the balance to such an amount, whatever it was, in place of paying from it. */
+  /** If true, writes overwrite the balance with the drawn amount instead of paying from it. */
   blind?: boolean;
-  /** Such a change writes the time at which it is sent, in whole milliseconds, in place of an amount. */
+  /** If true, a blind write stores its send time in whole milliseconds instead of an amount. */
   writesTime?: boolean;
-  /** Share of such changes that remove the balance, 0..1: it reads as nothing until somebody sets it. */
+  /** Fraction of blind writes (0..1) that delete the balance. It reads as empty until set again. */
   removeShare?: number;
-  /** What a change does with the amount; default `pay`. */
+  /** Whether a write subtracts (`pay`, the default) or adds the amount. */
   change?: 'pay' | 'add';
-  /** Changes pay one of them through a service between banks; each is an address, or the beginning of several. */
+  /** Addresses or address prefixes. Each write pays one of them through an interbank service. */
   payees?: Key[];
-  /** From start to end everybody comes so many times as often. */
+  /** Multiplies the request rate by `times` between `start` and `end`. */
   rush?: { start: Micros; end: Micros; times: number };
 }
 
 /**
- * Customers with family wallets of their own, never the phones': they become clients `crowd-1`... and
- * keys `family-1`... when the scenario is resolved (crowd.ts). `--set crowd.size=200` lets them in.
+ * Background clients with their own wallets, separate from the phones'. crowd.ts expands them into clients
+ * `crowd-1`... and keys `family-1`... Enable with `--set crowd.size=200`.
  */
 export interface Crowd {
-  /** Customers; 0 = nobody. */
+  /** Number of clients; 0 disables the crowd. */
   size: number;
   /** Its customers are numbered before the scenario's clients, so that adding a client leaves their requests as they are. */
   first?: boolean;
-  /** Default: the scenario's first. */
+  /** Defaults to the scenario's first service. */
   service?: string;
-  /** Where they stand and who coordinates for them, in turn; default: at each host of the service. */
+  /** Sites and coordinators, assigned round-robin. Defaults to the hosts of the service. */
   at?: { site: string; host: string }[];
-  /** Wallets; default: one for every two customers. */
+  /** Number of wallets. Defaults to one for every two clients. */
   keys?: number;
-  /** Zipf exponent: how much more the first wallets are used than the last; default 0 = all alike. */
+  /** Zipf exponent of wallet popularity. The default, 0, is uniform. */
   skew?: number;
   /** Rupees in each wallet at the start. */
   balance: number;
-  access: Latency;
+  access: LatencySpec;
   deadline: Micros;
   gapMin: Micros;
   gapMax: Micros;
   start: Micros;
-  /** Absent = until the end. */
+  /** Undefined means until the end of the run. */
   end?: Micros;
   readShare: number;
   payMin: number;
@@ -213,15 +212,15 @@ export interface Crowd {
 }
 
 /**
- * A named cut; `groups` gives sides their names (words key) and members (host ids). A side without one
- * is called by its places.
+ * A predefined partition. `groups` gives each side a name (an i18n key) and its host ids. An unnamed side is
+ * labelled with its sites.
  */
 export interface NamedCut {
   id: string;
   fibres: string[];
-  /** By fibre: where along it (per mille from end a) the cut is drawn; default 500. */
+  /** Where the cut is drawn on each link, in per mille from end a. Default 500. */
   where?: number[];
-  /** Its cables stay whole: what the hosts of its first group send dies at all other hosts. */
+  /** If true, links stay intact and messages from the first group's hosts to all others are dropped. */
   oneWay?: boolean;
   groups: { name: string; hosts: string[] }[];
 }
@@ -232,29 +231,29 @@ export interface Scenario {
   duration: Micros;
   detectionDelay: Micros;
   /**
-   * What becomes of a message that a fibre loses. tcp (the default): its sender sends it again, and what
-   * follows on the same connection waits for it. datagram: it is gone.
+   * How link loss is handled. `tcp` (default): the message is retransmitted and blocks later ones on its
+   * connection. `datagram`: the message is gone.
    */
   transport?: 'tcp' | 'datagram';
   sites: Site[];
   fibres: Fibre[];
-  /** One way each; pairs that are not named take what their fibres take. */
+  /** Directional latency overrides. Unlisted site pairs use the latencies of their links. */
   paths?: PathLatency[];
-  /** Added to every crossing of a fibre that joins two regions, in micros. */
+  /** Extra latency of every link between two regions, in microseconds. */
   remoteExtra?: Micros;
   hosts: Host[];
   services: Record<string, ServiceSettings>;
   clients: ClientSettings[];
   crowd?: Crowd;
   cuts: NamedCut[];
-  /** Scripted faults and acts; same union as the user's hands. */
+  /** Scripted faults and requests, of the same kinds as the user's interventions. */
   timeline: TimelineEntry[];
-  /** What it promises, and under which modes or strategies. */
-  invariants?: Invariant[];
-  /** Sets of settings by name; a run's setting `strategy` chooses one. They come before its mode. */
+  /** Invariants to check, each with the modes or strategies that guarantee it. */
+  invariants?: ScenarioInvariant[];
+  /** Named sets of settings, selected by a run's `strategy` setting and applied before its mode. */
   strategies?: Record<string, Setting[]>;
-  /** What the page looks at: a service, and one of its keys; absent: the first phone's, else the first. */
-  shown?: Looked;
+  /** The service and key that the UI focuses on. Defaults to the first phone's, else the first key. */
+  shown?: ScenarioFocus;
   /**
    * The system that it belongs to: the name of a built-in one, or all of its record but the scenario. Only
    * `systemOf` reads it. A resolved scenario does not have it.
@@ -262,39 +261,38 @@ export interface Scenario {
   system?: string | Record<string, unknown>;
 }
 
-export interface Looked {
+export interface ScenarioFocus {
   service: string;
   key: Key;
 }
 
-/** A path into the scenario, as `--set` takes it, and what is put there. */
+/** An override of one scenario field, with a path as in `--set`. */
 export interface Setting {
   path: string;
   value: string | number | boolean | (string | number)[];
 }
 
-/** A promise: measured in every run, owed under the modes and strategies of `promisedIn`. */
-export interface Invariant {
+/** An invariant measured in every run but guaranteed only in the modes and strategies of `promisedIn`. */
+export interface ScenarioInvariant {
   name: InvariantName;
   promisedIn: string[];
   note?: string;
 }
 
 /**
- * Everything that acts from outside, versioned by the link's version. `at` > 0. Same microsecond:
- * interventions come first, in list order (scenario timeline before the user's).
+ * An external action on a run, versioned with the share link format. `at` must be > 0. Within a microsecond,
+ * interventions run before other events, in list order, scenario timeline first.
  */
 export type Intervention =
-  /** `at` per fibre: where along it (per mille from end a) it was cut; default 500. */
+  /** `where` is the position of the cut on each link, in per mille from end a. Default 500. */
   | { kind: 'cut'; at: Micros; fibres: string[]; where?: number[] }
   | { kind: 'heal'; at: Micros; fibres: string[] }
   | { kind: 'crash'; at: Micros; host: string }
   | { kind: 'restart'; at: Micros; host: string }
-  | { kind: 'invoke'; at: Micros; client: string; act: Act }
+  | { kind: 'invoke'; at: Micros; client: string; act: ClientRequest }
   /**
-   * Directed pairs of hosts, [from, to]; one way is one pair. block: what the first sends dies where
-   * it arrives at the second. hold: it waits there until `release`, and is then delivered in the
-   * order in which it arrived. Clients' own legs are not concerned.
+   * Acts on directed host pairs [from, to]. `block` drops messages on arrival. `hold` queues them there until
+   * `release`, which delivers them in arrival order. Client traffic is unaffected.
    */
   | {
       kind: 'block' | 'unblock' | 'hold' | 'release';
@@ -302,87 +300,88 @@ export type Intervention =
       pairs: [from: string, to: string][];
     }
   /**
-   * A paused host keeps its state, takes no input and fires no timer. What arrives waits (4,096
-   * messages at most, the rest die of a full queue) and comes in, in order, on `resume`; so do
-   * timers that ran out. Its disk goes on; what the disk has finished leaves on `resume`.
+   * A paused host keeps its state but handles no input or timers. Up to 4,096 messages queue (the rest are
+   * dropped); they and expired timers are handled in order on `resume`. Disk syncs continue, but their effects
+   * wait for `resume`.
    */
   | { kind: 'pause' | 'resume'; at: Micros; host: string }
-  /** From now on the host's clock shows the true time plus `offset` micros: what it stamps with. */
+  /** Sets the host's clock, used for timestamps, to true time plus `offset` microseconds. */
   | { kind: 'skew'; at: Micros; host: string; offset: Micros }
   /**
-   * `fibres.ID.loss` (0..1), `fibres.ID.extra` (micros added one way), `hosts.ID.disk` (micros added
-   * to a sync): for messages that enter the fibre, and syncs that begin, from now on.
+   * Sets `fibres.ID.loss` (0..1), `fibres.ID.extra` (µs added one way) or `hosts.ID.disk` (µs added per sync).
+   * Affects only messages and syncs that start later.
    */
   | { kind: 'set'; at: Micros; path: string; value: number }
-  /** Crossings of these fibres take 3 times as long, lose 5 % more, and the fibres flap: what enters is lost. */
+  /** The links get 3 times the latency and 5% more loss. They also flap, losing messages while down. */
   | { kind: 'storm'; at: Micros; fibres: string[]; duration: Micros }
   /**
-   * From now on a client is where that host is (home, if it began with that one) and uses it; its
-   * access and its session go with it.
+   * Moves a client to the host's site (or back home, for its original host) and makes that host its coordinator.
+   * The client keeps its access latency and session.
    */
   | { kind: 'move'; at: Micros; client: string; host: string }
   /**
-   * From now on an operator wants these hosts of a service, and no others, to decide. Every copy that is
-   * up and not paused hears it; whoever leads brings it about (`raft.membership`). Dynamo ignores it.
+   * Requests a Raft membership change to exactly these voters. Every replica that is up and not paused gets the
+   * request, and the leader carries it out (`raft.membership`). Dynamo ignores it.
    */
   | { kind: 'members'; at: Micros; service: string; hosts: string[] }
   /**
-   * From now on the service has this mode. Every copy acts by itself, with what it has; one that is down
-   * or paused does it when it is back. What is open at that moment fails (a check) or is unknown.
+   * Switches the service's mode. Each replica converts its own state independently, on recovery if it is down or
+   * paused. Pending reads fail; other pending operations get an unknown outcome.
    */
   | { kind: 'switch'; at: Micros; service: string; mode: Mode }
-  /** A person refuses the client's next request in its machine's place, or `tells` its next read a number. */
+  /** Replies manually in the host's place: rejects the client's next request, or returns `tells` to its next read. */
   | { kind: 'answer'; at: Micros; client: string; tells?: number }
   /**
-   * What a hand does to one message. drop: it dies where it is, and nobody sends it again. double: it is
-   * sent once more. hold: it goes as far as its receiver, and waits there for `release`, or for `duration`.
-   * A message of an operation that is not on its way is met when it comes, while its client waits.
+   * Acts on one message. `drop` loses it with no retransmission. `double` sends it again. `hold` keeps it at its
+   * receiver until `release` or for `duration`. If an operation's message is not in flight yet, the action applies
+   * once it is sent, provided the client is still waiting.
    */
   | {
       kind: 'message';
       at: Micros;
-      deed: MessageDeed;
+      deed: MessageAction;
       message: MessageName;
-      /** Of a hold; absent = until it is released. */
+      /** How long a `hold` lasts. Undefined means until released. */
       duration?: Micros;
     };
 
-/** By its `id` settings move it (`timeline.ID.at`) or leave it out (`timeline.ID.off`). `by`: who decided it. */
+/**
+ * `id` lets settings move the entry (`timeline.ID.at`) or disable it (`timeline.ID.off`). `by` names the person or
+ * party that decided on it.
+ */
 export type TimelineEntry = Intervention & { id?: string; by?: string; off?: boolean };
 
-export type MessageDeed = 'drop' | 'double' | 'hold' | 'release';
+export type MessageAction = 'drop' | 'double' | 'hold' | 'release';
 
 /**
- * A message by what it is for, never by its number: under another rule other messages leave, and in another
- * order, while operation i of a client is the same under every rule, as its weather is. So a hand that drops
- * the answer to Asha's payment drops it under each of them, and one that drops what is passed on to a leader
- * does nothing where nobody leads. (The key of its weather would not do: behind the same answer each rule has
- * another chain of messages.)
+ * Identifies a message by its purpose, so that an intervention carries over between modes. Message numbers and
+ * random-draw keys differ by mode, but a client's operation i does not. So dropping a payment's reply works in
+ * every mode, while dropping a forward to the leader is a no-op in leaderless modes.
  */
 export interface MessageName {
   class: MessageClass;
-  /** Hosts. Absent: between a client and the host it uses, a request there or an answer back. */
+  /** Sending and receiving host. Undefined means a request or reply between a client and its host. */
   between?: [from: string, to: string];
-  /** A client's own request that one host passes on to another, or what came of it there. */
+  /** True for a client request forwarded between hosts, or the reply to it. */
   relayed?: true;
-  /** The operation it serves: whose, and which of theirs, counted from 0. Absent: none. */
+  /** The operation that the message belongs to, if any: the client and its 0-based operation index. */
   serves?: { client: string; operation: number };
-  /** Which of several alike that are on their way, in the order in which they left; default 0. */
+  /** Index among matching in-flight messages, in send order. Default 0. */
   nth?: number;
 }
 
-/** What a phone's owner asks for: check = read, pay = update. */
-export type Act =
+/** A request from a phone: `check` is a read, `change` is a write. */
+export type ClientRequest =
   { kind: 'check'; key: Key } | { kind: 'change'; key: Key; change: Change | Replacement };
 
 export interface Run {
   /** A built-in scenario's name, or a whole scenario. */
   scenario: string | Scenario;
-  /** Applied to every switchable service; absent = the scenario's own. */
+  /** Applied to every switchable service. Undefined keeps the scenario's own modes. */
   mode?: Mode;
   /**
-   * `--set path=value`, applied in order after `mode`. `asShipped`, true or false, is no field of the
-   * scenario: what nobody has set is then as etcd, Cassandra and Dynamo ship it. Neither is `strategy`.
+   * `--set path=value` overrides, applied in order after `mode`. Two paths are not scenario fields: `strategy`,
+   * and the boolean `asShipped`, which gives unset options the defaults of etcd, Cassandra and Dynamo.
    */
   settings: Setting[];
   seed: number;

@@ -1,26 +1,25 @@
-/** What a law of delay comes to: which delays are usual, and which are rare. */
+/** Summarizes a latency distribution by its minimum, median and 99th percentile. */
 import { sample } from '../kernel/delay.ts';
 import type { Micros } from '../model.ts';
-import { spanOf } from './model-card.ts';
-import type { Latency } from './types.ts';
+import { delayRangeOf } from './model-card.ts';
+import type { LatencySpec } from './types.ts';
 
-/** Draws that stand for all of them; a mixture's parts are drawn one after the other, not by size. */
+/** Number of samples. They need sorting, because a mixture's components are sampled in sequence. */
 const DRAWS = 2000;
 
-export interface Typical {
+export interface TypicalLatency {
   readonly least: Micros;
-  /** Half of all take at most this. */
   readonly median: Micros;
-  /** One in a hundred takes longer. */
+  /** 99th percentile. */
   readonly rare: Micros;
 }
 
-export function typicalOf(latency: Latency): Typical {
+export function typicalOf(latency: LatencySpec): TypicalLatency {
   const delays = Array.from({ length: DRAWS }, (_, i) => sample(latency, (i + 0.5) / DRAWS)).sort(
     (a, b) => a - b,
   );
   return {
-    least: spanOf(latency).least,
+    least: delayRangeOf(latency).least,
     median: delays[DRAWS / 2 - 1]!,
     rare: delays[DRAWS * 0.99 - 1]!,
   };

@@ -1,7 +1,6 @@
-/** What people who act by themselves may be told to do, and how often. */
 import * as v from 'valibot';
-import { integer, key, list, micros, number, timer } from '../format/fields.ts';
-import { LIMITS } from '../format/limits.ts';
+import { integer, key, listSchema, micros, number, timer } from '../validation/fields.ts';
+import { LIMITS } from '../validation/limits.ts';
 
 export const workload = v.strictObject({
   kind: v.literal('open-loop'),
@@ -9,8 +8,8 @@ export const workload = v.strictObject({
   gapMax: timer,
   start: micros(0, LIMITS.duration),
   end: v.exactOptional(micros(0, LIMITS.duration)),
-  keys: list(key, LIMITS.keys, 1),
-  weights: v.exactOptional(list(integer(1, LIMITS.weight), LIMITS.keys, 1)),
+  keys: listSchema(key, LIMITS.keys, 1),
+  weights: v.exactOptional(listSchema(integer(1, LIMITS.weight), LIMITS.keys, 1)),
   readShare: number(0, 1),
   payMin: integer(0, LIMITS.money),
   payMax: integer(0, LIMITS.money),
@@ -18,7 +17,7 @@ export const workload = v.strictObject({
   writesTime: v.exactOptional(v.boolean()),
   removeShare: v.exactOptional(number(0, 1)),
   change: v.exactOptional(v.picklist(['pay', 'add'])),
-  payees: v.exactOptional(list(key, LIMITS.keys, 1)),
+  payees: v.exactOptional(listSchema(key, LIMITS.keys, 1)),
   rush: v.exactOptional(
     v.strictObject({
       start: micros(0, LIMITS.duration),

@@ -1,27 +1,27 @@
-/** A protocol broken on purpose: the mistake by its name, what it breaks, and the knobs it is about. */
+/** An injected protocol bug, with the property it violates and the swarm profile that exposes it. */
 import type { DynamoBug } from '../protocol/dynamo/types.ts';
 import type { LedgerBug, RaftBug } from '../protocol/raft/bugs.ts';
 import type { KeySettings } from '../scenario/types.ts';
-import type { Weather, Profile } from './profile.ts';
+import type { FaultWeights, Profile } from './profile.ts';
 
 export interface Bug {
   readonly name: RaftBug | LedgerBug | DynamoBug;
   readonly protocol: string;
-  /** What it breaks; it may break more. */
+  /** Name of a property that the bug violates; it may violate others too. */
   readonly promise: string;
-  /** Only who keeps data that merges can make it: of this kind. */
+  /** The mergeable data type that the bug needs, if any. */
   readonly kind?: KeySettings['kind'];
-  /** Knobs and kinds of trouble. Never a seed, never a schedule: the swarm has to find it. */
+  /** Settings and fault mix only. Never a seed or schedule: the swarm must find the bug itself. */
   readonly profile: Profile;
 }
 
-/** What a mistake may be told besides its own rule. */
-export type Aim = Omit<Partial<Profile>, 'modes'>;
+/** Profile overrides for an injected bug. The bug's protocol fixes the modes. */
+export type BugProfileOverrides = Omit<Partial<Profile>, 'modes'>;
 
-/** Micros: a crash between an answer and its sync is likely. */
+/** Disk latency (µs) high enough to make a crash between a reply and its sync likely. */
 export const SLOW_DISK = 60_000;
 
-/** Nothing goes wrong but what is named beside it. */
+/** All fault weights set to 0. Spread this and enable only the faults needed. */
 export const CALM = {
   cut: 0,
   crash: 0,
@@ -33,4 +33,4 @@ export const CALM = {
   loss: 0,
   delay: 0,
   disk: 0,
-} as const satisfies Weather;
+} as const satisfies FaultWeights;

@@ -1,7 +1,7 @@
-/** Every protocol broken on purpose. */
+/** All injectable protocol bugs. */
 import type { Bug } from './bug.ts';
-import { DYNAMO_MISTAKES } from './dynamo/mistakes.ts';
-import { PAYMENT_MISTAKES } from './raft/payment-mistakes.ts';
-import { RAFT_MISTAKES } from './raft/mistakes.ts';
+import { DYNAMO_BUG_CASES } from './dynamo/bugs.ts';
+import { PAYMENT_BUG_CASES } from './raft/payment-bugs.ts';
+import { RAFT_BUG_CASES } from './raft/bugs.ts';
 
-export const BUGS: readonly Bug[] = [...RAFT_MISTAKES, ...PAYMENT_MISTAKES, ...DYNAMO_MISTAKES];
+export const BUGS: readonly Bug[] = [...RAFT_BUG_CASES, ...PAYMENT_BUG_CASES, ...DYNAMO_BUG_CASES];

@@ -1,4 +1,7 @@
-/** Throws for drawing runs: a seed has one stream, and others beside it that do not disturb it. Whatever happens inside a run is drawn by the kernel. */
+/**
+ * Seeded PRNG for generating runs, with independent streams per seed. Randomness within a run comes from the
+ * kernel instead.
+ */
 import { mix32 } from '../causality/hash.ts';
 
 const GOLDEN = 0x9e3779b9;
@@ -7,11 +10,11 @@ export class Dice {
   private state: number;
 
   constructor(seed: number, stream = 0) {
-    // Neighbouring seeds must not begin alike; a seed may have 53 bits.
+    // Mix so that adjacent seeds diverge at once. A seed may have up to 53 bits.
     this.state = mix32((seed >>> 0) ^ mix32(Math.floor(seed / 2 ** 32) + GOLDEN + stream));
   }
 
-  /** A whole number from 0 up to and without `limit`. */
+  /** A random integer in [0, limit). */
   below(limit: number): number {
     this.state = mix32(this.state + GOLDEN);
     return Math.floor((this.state / 2 ** 32) * limit);
@@ -29,7 +32,7 @@ export class Dice {
     return items[this.below(items.length)]!;
   }
 
-  /** Each of them or not, one at least. */
+  /** A random non-empty subset. */
   some<Item>(items: readonly Item[]): Item[] {
     const sure = this.below(items.length);
     return items.filter((_, at) => at === sure || this.chance(50));

@@ -1,53 +1,60 @@
 /**
- * A random run, whole and written out as data: places on a ring with some chords, a service with random
- * knobs, customers, a timeline of faults. Then everything is repaired and time is left to recover, so
- * that "slow" and "never" can be told apart. As data it can be sent as a link and replayed anywhere.
+ * Generates a random, self-contained run: sites on a ring with chords, a randomly configured service, clients and
+ * a fault timeline. All faults are then repaired, with time left to tell slow recovery from none. The run is plain
+ * data, so it can be shared as a link and replayed.
  */
-import type { DynamoWritten } from '../protocol/dynamo/written.ts';
-import type { RaftWritten } from '../protocol/raft/written.ts';
-import { ruleOf } from '../scenario/presets.ts';
+import type { DynamoScenarioSettings } from '../protocol/dynamo/settings-schema.ts';
+import type { RaftScenarioSettings } from '../protocol/raft/settings-schema.ts';
+import { modePreset } from '../scenario/presets.ts';
 import { ENGINE_REVISION } from '../scenario/types.ts';
 import type {
   ClientSettings,
   Fibre,
   Host,
-  Latency,
-  Level,
+  LatencySpec,
+  ConsistencyLevelName,
   Mode,
   Run,
   Scenario,
   Site,
 } from '../scenario/types.ts';
 import { Dice } from './dice.ts';
-import { actsOf, changesOf, faultsOf, repairOf, switchesOf, touchesOf } from './faults.ts';
+import {
+  drawCrdtEdits,
+  drawMembershipChanges,
+  drawFaults,
+  repairOf,
+  drawModeSwitches,
+  drawMessageFaults,
+} from './faults.ts';
 import { withNemesis } from './nemesis.ts';
-import { paying } from './raft/paying.ts';
+import { withPayments } from './raft/paying.ts';
 import type { Profile } from './profile.ts';
 
-/** Whole and written out: no name of a built-in scenario stands in it. */
+/** A run with an inline scenario instead of a built-in scenario's name. */
 export interface SwarmRun extends Run {
   scenario: Scenario;
 }
 
-const isLogged = (mode: Mode): boolean => ruleOf(mode).agreesBy === 'log';
+const isLogged = (mode: Mode): boolean => modePreset(mode).agreesBy === 'log';
 
 const MS = 1000;
 const SECOND = 1000 * MS;
-/** Everything is repaired here... */
+/** Time at which all faults are repaired. */
 export const REPAIRED_AT = 40 * SECOND;
-/** ...and by then it must have recovered. */
+/** Time by which the system must have recovered. */
 export const RECOVERED_AT = 50 * SECOND;
 export const END = 60 * SECOND;
 
-/** Micros that a clock gains or loses in a second at most: half the bound that leases know by themselves. */
+/** Maximum clock drift in µs per second: half the default bound that leases assume. */
 const DRIFT = 5_000;
 
 const KEYS = ['red', 'green', 'blue'];
 const BALANCE = 1_000_000;
 
-/** On a circle round Mumbai, so that a map can show them. */
+/** Places the sites in a circle around Mumbai, so that a map can show them. */
 function drawSites(size: number): Site[] {
-  // A regular polygon without sines: corners of a square, then their middles.
+  // Approximates a regular polygon without trigonometry: four compass points, then diagonals.
   const around = [
     [0, 1],
     [1, 0],
@@ -63,14 +70,14 @@ function drawSites(size: number): Site[] {
   });
 }
 
-/** Three of them in a row and back take less than the shortest election timeout. */
-function drawLatency(dice: Dice): Latency {
+/** Small enough that a three-hop round trip is shorter than the minimum election timeout. */
+function drawLatency(dice: Dice): LatencySpec {
   const min = dice.between(1, 10) * MS;
   if (dice.chance(25)) return { kind: 'exponential', min, mean: 2 * MS };
   return { kind: 'uniform', min, max: min + dice.between(0, 10) * MS };
 }
 
-/** One cut reroutes, several divide. */
+/** A ring with random chords: one cut forces a reroute, and several can cause a partition. */
 function drawFibres(dice: Dice, sites: readonly Site[]): Fibre[] {
   const last = sites.length - 1;
   const fibres: Fibre[] = [];
@@ -84,8 +91,7 @@ function drawFibres(dice: Dice, sites: readonly Site[]): Fibre[] {
   return fibres;
 }
 
-/** Some networks send a message twice now and then. */
-function withEchoes(dice: Dice, fibres: readonly Fibre[]): Fibre[] {
+function withDuplication(dice: Dice, fibres: readonly Fibre[]): Fibre[] {
   if (!dice.chance(30)) return [...fibres];
   const duplication = dice.between(1, 20) / 100;
   return fibres.map((fibre) => ({ ...fibre, duplication }));
@@ -100,7 +106,7 @@ function drawHosts(
 ): Host[] {
   const slowest = disk ?? (dice.chance(50) ? 0 : dice.between(1, 10) * MS);
   const offClocks = clocks && dice.chance(30);
-  // Only leases care; Dynamo would give fewer promises.
+  // Drift only matters to Raft leases; under Dynamo it would only reduce the checkable properties.
   const drifting = clocks && isLogged(mode) && more.chance(50);
   return sites.map(({ id }, place) => ({
     id,
@@ -112,8 +118,8 @@ function drawHosts(
   }));
 }
 
-/** What Dynamo and its customers may do besides; with Raft customers do only what the profile says. */
-function drawHabits(dice: Dice, mode: Mode, { removes, retryAfter }: Profile) {
+/** Optional Dynamo and client behaviours. Under Raft, clients use only what the profile sets. */
+function drawOptions(dice: Dice, mode: Mode, { removes, retryAfter }: Profile) {
   const dynamo = !isLogged(mode);
   const asksAgain = retryAfter ?? (dynamo && dice.chance(30) ? dice.between(50, 200) * MS : 0);
   const blind = removes ?? (dynamo && dice.chance(20));
@@ -124,20 +130,20 @@ function drawHabits(dice: Dice, mode: Mode, { removes, retryAfter }: Profile) {
       ...(dice.chance(20) && { coordinator: 'member' }),
       ...(dice.chance(20) && { readFanout: 'all' }),
       ...(dice.chance(20) && { speculativeRetry: dice.between(10, 100) * MS }),
-    } satisfies DynamoWritten,
-    /** Every machine has a copy of everything, as who keeps to one copy needs it. */
+    } satisfies DynamoScenarioSettings,
+    /** Replicate every key on every host, as clients that stick to one replica require. */
     everywhere: dice.chance(50),
   };
 }
-type Habits = ReturnType<typeof drawHabits>;
+type DrawnOptions = ReturnType<typeof drawOptions>;
 
 function drawClients(
   dice: Dice,
   sites: readonly Site[],
   profile: Profile,
-  habits: Habits,
+  options: DrawnOptions,
 ): ClientSettings[] {
-  // Long enough for every answer once all is well: a forward, two rounds and slow disks.
+  // Long enough for any reply in a healthy system: a forward, two round trips and slow disks.
   const drawn = dice.between(500, 900) * MS;
   const gapMin = profile.gap ?? drawn;
   const stops = profile.stops ?? dice.chance(30);
@@ -152,7 +158,7 @@ function drawClients(
       access: { kind: 'constant', micros: MS },
       deadline: gapMin - MS,
       retries,
-      ...habits.client,
+      ...options.client,
       workload: {
         kind: 'open-loop',
         gapMin,
@@ -163,15 +169,15 @@ function drawClients(
         readShare: dice.oneOf([0.3, 0.5, 0.8]),
         payMin: 1,
         payMax: 20,
-        ...habits.workload,
+        ...options.workload,
       },
     };
   });
 }
 
-const LEVELS: readonly Level[] = ['ONE', 'ONE', 'TWO', 'QUORUM', 'QUORUM', 'ALL'];
+const LEVELS: readonly ConsistencyLevelName[] = ['ONE', 'ONE', 'TWO', 'QUORUM', 'QUORUM', 'ALL'];
 
-function drawRaft(dice: Dice, more: Dice): RaftWritten {
+function drawRaft(dice: Dice, more: Dice): RaftScenarioSettings {
   return {
     preVote: dice.chance(75),
     checkQuorum: dice.chance(75),
@@ -182,7 +188,7 @@ function drawRaft(dice: Dice, more: Dice): RaftWritten {
   };
 }
 
-function drawDynamo(dice: Dice, hosts: number): DynamoWritten {
+function drawDynamo(dice: Dice, hosts: number): DynamoScenarioSettings {
   return {
     n: dice.between(Math.min(2, hosts), hosts),
     hintedHandoff: dice.chance(80),
@@ -197,7 +203,7 @@ function serviceOf(
   mode: Mode,
   hosts: readonly Host[],
   given: Profile,
-  habits: Habits,
+  options: DrawnOptions,
 ) {
   const common = {
     mode,
@@ -207,7 +213,7 @@ function serviceOf(
   if (isLogged(mode)) return { ...common, raft: { ...drawRaft(dice, more), ...given.raft } };
   return {
     ...common,
-    ...(ruleOf(mode).numbers === 'chosen' && {
+    ...(modePreset(mode).numbers === 'chosen' && {
       read: dice.oneOf(LEVELS),
       write: dice.oneOf(LEVELS),
     }),
@@ -215,17 +221,17 @@ function serviceOf(
     ...given.service,
     dynamo: {
       ...drawDynamo(dice, hosts.length),
-      ...(habits.everywhere && { n: hosts.length }),
-      ...habits.service,
+      ...(options.everywhere && { n: hosts.length }),
+      ...options.service,
       ...given.dynamo,
     },
   };
 }
 
-/** What merges, in place of wallets. People pay from the number; the others they write by hand. */
+/** Mergeable data types by key. Workloads update the counter; scripted requests edit the others. */
 const MERGING = { red: 'counter', green: 'set', blue: 'text' } as const;
 
-/** The same run with data that merges. */
+/** Converts the scenario to use mergeable data types instead of wallets. */
 function merged(scenario: Scenario, dice: Dice): Scenario {
   const { main } = scenario.services;
   const keys = Object.fromEntries(
@@ -235,7 +241,7 @@ function merged(scenario: Scenario, dice: Dice): Scenario {
     const { blind: _, removeShare: __, ...pays } = workload!;
     return { ...client, workload: { ...pays, keys: ['red'], change: dice.oneOf(['pay', 'add']) } };
   });
-  const acts = actsOf(
+  const acts = drawCrdtEdits(
     dice,
     clients.map(({ id }) => id),
     REPAIRED_AT,
@@ -248,52 +254,58 @@ function merged(scenario: Scenario, dice: Dice): Scenario {
   };
 }
 
-/** The same seed and profile draw the same run, everywhere. */
+/** Deterministic: the same seed and profile give the same run on every platform. */
 export function drawRun(seed: number, profile: Profile): SwarmRun {
   const dice = new Dice(seed);
-  // Has dice of its own, so that a seed keeps its places, its people and its trouble.
+  // A separate stream, so that these draws do not change a seed's sites, clients or faults.
   const more = new Dice(seed, 2);
   const mode = dice.oneOf(profile.modes);
   const places = dice.oneOf(isLogged(mode) ? [3, 3, 5, 5, 4, 7] : [2, 3, 4, 5, 5]);
   const sites = drawSites(profile.places ?? places);
-  const fibres = withEchoes(new Dice(seed, 3), drawFibres(dice, sites));
+  const fibres = withDuplication(new Dice(seed, 3), drawFibres(dice, sites));
   const hosts = drawHosts(dice, more, mode, sites, profile);
   const ids = { fibres: fibres.map(({ id }) => id), hosts: hosts.map(({ id }) => id) };
-  const habits = drawHabits(new Dice(seed, 1), mode, profile);
+  const options = drawOptions(new Dice(seed, 1), mode, profile);
   const pace = profile.changes ?? more.oneOf([0, 0, 2, 8]) * SECOND;
   const changes = isLogged(mode)
-    ? changesOf(more, ids.hosts, pace, REPAIRED_AT, profile.rolling)
+    ? drawMembershipChanges(more, ids.hosts, pace, REPAIRED_AT, profile.rolling)
     : [];
-  // As above: most seeds keep their mode.
+  // Mode switches use a separate random stream. Most seeds get none.
   const rare = new Dice(seed, 4);
   const times = profile.switches ?? rare.oneOf([0, 0, 0, 0, 1, 2, 3]);
-  const switches = switchesOf(rare, mode, times, REPAIRED_AT);
+  const switches = drawModeSwitches(rare, mode, times, REPAIRED_AT);
   const meant = [...changes, ...switches];
   const scenario: Scenario = {
     version: 1,
     name: `swarm-${seed}`,
     duration: END,
     detectionDelay: dice.oneOf([50, 200, 200, 1000]) * MS,
-    // Over TCP nothing is lost for good but at cuts: half of all runs are harder.
+    // TCP loses messages for good only at cuts, so half of all runs use the harsher datagram transport.
     ...(new Dice(seed, 5).chance(50) && { transport: 'datagram' }),
     sites,
     fibres,
     hosts,
-    services: { main: serviceOf(dice, more, mode, hosts, profile, habits) },
-    clients: drawClients(dice, sites, profile, habits),
+    services: { main: serviceOf(dice, more, mode, hosts, profile, options) },
+    clients: drawClients(dice, sites, profile, options),
     cuts: [],
     timeline: [
-      ...[...faultsOf(dice, ids, profile, REPAIRED_AT), ...meant].toSorted((a, b) => a.at - b.at),
+      ...[...drawFaults(dice, ids, profile, REPAIRED_AT), ...meant].toSorted((a, b) => a.at - b.at),
       ...repairOf(ids, REPAIRED_AT),
     ],
   };
-  const people = scenario.clients.map(({ id }) => id);
-  // Before anybody asks for anything: whose message it is decides when they act.
-  const touches = touchesOf(new Dice(seed, 6), ids.hosts, people, profile.touches, SECOND / 2);
+  const clientIds = scenario.clients.map(({ id }) => id);
+  // Scheduled before the first request; each takes effect when its target message is sent.
+  const touches = drawMessageFaults(
+    new Dice(seed, 6),
+    ids.hosts,
+    clientIds,
+    profile.touches,
+    SECOND / 2,
+  );
   scenario.timeline.unshift(...touches);
   const run = profile.merging ? merged(scenario, new Dice(seed, 7)) : scenario;
   const drawn: SwarmRun = {
-    scenario: profile.paying ? paying(run, REPAIRED_AT, new Dice(seed, 9)) : run,
+    scenario: profile.paying ? withPayments(run, REPAIRED_AT, new Dice(seed, 9)) : run,
     settings: [],
     seed,
     interventions: [],

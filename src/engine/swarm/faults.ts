@@ -1,10 +1,10 @@
-/** Random trouble, and the repair of all of it. */
+/** Generates random faults, and the interventions that repair them all. */
 import type { Micros } from '../model.ts';
 import { MODES } from '../protocol/modes.ts';
 import type { Intervention, MessageName, Mode } from '../scenario/types.ts';
 import type { Dice } from './dice.ts';
-import { USUAL } from './profile.ts';
-import type { FaultKind, Profile, Weather } from './profile.ts';
+import { DEFAULT_FAULT_WEIGHTS } from './profile.ts';
+import type { FaultKind, Profile, FaultWeights } from './profile.ts';
 
 export interface Breakable {
   readonly fibres: readonly string[];
@@ -18,14 +18,14 @@ type Pair = [from: string, to: string];
 export const pairsOf = (hosts: readonly string[]): Pair[] =>
   hosts.flatMap((from) => hosts.filter((to) => to !== from).map((to): Pair => [from, to]));
 
-function drawKind(dice: Dice, weather: Weather): FaultKind | null {
-  const kinds = Object.entries(weather) as [FaultKind, number][];
+function drawKind(dice: Dice, weights: FaultWeights): FaultKind | null {
+  const kinds = Object.entries(weights) as [FaultKind, number][];
   const sum = kinds.reduce((all, [, weight]) => all + weight, 0);
   let left = dice.below(Math.max(1, sum));
   return kinds.find(([, weight]) => (left -= weight) < 0)?.[0] ?? null;
 }
 
-/** One host, or all as when the power fails; often up again soon, while others still count on it. */
+/** Crashes one host, or all as in a power failure. Often restarts them before peers can notice. */
 function drawCrash(dice: Dice, { hosts }: Breakable, at: number): Intervention[] {
   const down = dice.chance(20) ? hosts : [dice.oneOf(hosts)];
   const back = at + dice.between(1, dice.oneOf([10, 50, 700])) * MS;
@@ -36,27 +36,27 @@ function drawCrash(dice: Dice, { hosts }: Breakable, at: number): Intervention[]
   ]);
 }
 
-/** One thing goes wrong, or one of its kind is mended: both keep happening for as long as it lasts. */
+/** Draws a fault of this kind or its repair, so that both recur throughout the run. */
 function drawFault(
   dice: Dice,
   { fibres, hosts }: Breakable,
   kind: FaultKind,
   at: number,
 ): Intervention {
-  const mends = dice.chance(45);
+  const repairs = dice.chance(45);
   const host = dice.oneOf(hosts);
   const fibre = dice.oneOf(fibres);
   switch (kind) {
     case 'cut':
-      return { kind: mends ? 'heal' : 'cut', at, fibres: dice.some(fibres) };
+      return { kind: repairs ? 'heal' : 'cut', at, fibres: dice.some(fibres) };
     case 'crash':
-      return { kind: mends ? 'restart' : 'crash', at, host };
+      return { kind: repairs ? 'restart' : 'crash', at, host };
     case 'pause':
-      return { kind: mends ? 'resume' : 'pause', at, host };
+      return { kind: repairs ? 'resume' : 'pause', at, host };
     case 'block':
-      return { kind: mends ? 'unblock' : 'block', at, pairs: dice.some(pairsOf(hosts)) };
+      return { kind: repairs ? 'unblock' : 'block', at, pairs: dice.some(pairsOf(hosts)) };
     case 'hold':
-      return { kind: mends ? 'release' : 'hold', at, pairs: dice.some(pairsOf(hosts)) };
+      return { kind: repairs ? 'release' : 'hold', at, pairs: dice.some(pairsOf(hosts)) };
     case 'skew':
       return { kind, at, host, offset: dice.between(-3000, 3000) * MS };
     case 'storm':
@@ -66,47 +66,50 @@ function drawFault(
         kind: 'set',
         at,
         path: `fibres.${fibre}.loss`,
-        value: mends ? 0 : dice.below(30) / 100,
+        value: repairs ? 0 : dice.below(30) / 100,
       };
     case 'delay':
       return {
         kind: 'set',
         at,
         path: `fibres.${fibre}.extra`,
-        value: mends ? 0 : dice.between(1, 300) * MS,
+        value: repairs ? 0 : dice.between(1, 300) * MS,
       };
     case 'disk':
       return {
         kind: 'set',
         at,
         path: `hosts.${host}.disk`,
-        value: mends ? 0 : dice.below(200) * MS,
+        value: repairs ? 0 : dice.below(200) * MS,
       };
   }
 }
 
-/** From the profile's calm on until `end`, in the order of their moments. */
-export function faultsOf(
+/** Faults between `profile.calm` and `end`, in time order. */
+export function drawFaults(
   dice: Dice,
   breakable: Breakable,
   profile: Profile,
   end: number,
 ): Intervention[] {
-  // Some kinds never happen in a run: trouble of all kinds at once hides what each of them does.
-  const usual = Object.entries(USUAL).map(([kind, often]) => [kind, dice.chance(40) ? 0 : often]);
-  const weather = { ...(Object.fromEntries(usual) as Weather), ...profile.weather };
+  // Disable some fault kinds per run, because all kinds at once mask each other's effects.
+  const usual = Object.entries(DEFAULT_FAULT_WEIGHTS).map(([kind, often]) => [
+    kind,
+    dice.chance(40) ? 0 : often,
+  ]);
+  const weights = { ...(Object.fromEntries(usual) as FaultWeights), ...profile.weather };
   const pace = profile.pace ?? dice.oneOf([1000, 2000, 5000]) * MS;
   const faults: Intervention[] = [];
   for (let at = profile.calm + dice.below(pace); at < end; at += dice.between(1 * MS, 2 * pace)) {
-    const kind = drawKind(dice, weather);
+    const kind = drawKind(dice, weights);
     if (kind === 'crash' && dice.chance(60)) faults.push(...drawCrash(dice, breakable, at));
     else if (kind) faults.push(drawFault(dice, breakable, kind, at));
   }
   return faults.filter(({ at }) => at < end).toSorted((a, b) => a.at - b.at);
 }
 
-/** An operator has other copies decide, again and again, until `end`. */
-export function changesOf(
+/** Repeated Raft membership changes until `end`. */
+export function drawMembershipChanges(
   dice: Dice,
   hosts: readonly string[],
   pace: Micros,
@@ -127,8 +130,13 @@ export function changesOf(
   return changes;
 }
 
-/** Somebody gives the service another mode, so many times before `end`. */
-export function switchesOf(dice: Dice, mode: Mode, times: number, end: Micros): Intervention[] {
+/** Draws `times` mode switches before `end`. */
+export function drawModeSwitches(
+  dice: Dice,
+  mode: Mode,
+  times: number,
+  end: Micros,
+): Intervention[] {
   const moments = Array.from({ length: times }, () => dice.between(1000, end / MS) * MS);
   let now = mode;
   return moments
@@ -139,17 +147,14 @@ export function switchesOf(dice: Dice, mode: Mode, times: number, end: Micros): 
     });
 }
 
-/** Of each client: so many are over by the time of the repair, however slowly they follow each other. */
+/** Operations that even the slowest client completes before the faults are repaired. */
 const OPERATIONS = 22;
-/** What a message between two copies is for, and one that a client's request is passed on with. */
+/** Classes of replica-to-replica messages. `OF_CLIENTS` covers client and forwarded requests. */
 const BETWEEN: readonly MessageName['class'][] = ['request', 'copy', 'answer', 'repair', 'vote'];
 const OF_CLIENTS: readonly MessageName['class'][] = ['request', 'answer'];
 
-/**
- * Hands that touch single messages of operations, so many of them: each is met when it comes. What they hold
- * is let go by itself.
- */
-export function touchesOf(
+/** Draws `times` faults on individual messages, each applied when its target is sent. Holds expire by themselves. */
+export function drawMessageFaults(
   dice: Dice,
   hosts: readonly string[],
   clients: readonly string[],
@@ -158,12 +163,12 @@ export function touchesOf(
 ): Intervention[] {
   return Array.from({ length: times }, (): Intervention => {
     const serves = { client: dice.oneOf(clients), operation: dice.below(OPERATIONS) };
-    const ways = [
+    const candidates = [
       { class: dice.oneOf(OF_CLIENTS) },
       { class: dice.oneOf(OF_CLIENTS), between: dice.oneOf(pairsOf(hosts)), relayed: true },
       { class: dice.oneOf(BETWEEN), between: dice.oneOf(pairsOf(hosts)) },
     ] as const;
-    const message: MessageName = { ...dice.oneOf(ways), serves };
+    const message: MessageName = { ...dice.oneOf(candidates), serves };
     const deed = dice.oneOf(['double', 'double', 'hold', 'drop'] as const);
     const duration = dice.between(1, 3000) * MS;
     return { kind: 'message', at, deed, message, ...(deed === 'hold' && { duration }) };
@@ -172,15 +177,19 @@ export function touchesOf(
 
 const ITEMS = ['diyas', 'lamps', 'sweets', 'rangoli', 'flowers'];
 
-/** Some two a second: people put things on a list and take them off, and write a page. */
-export function actsOf(dice: Dice, clients: readonly string[], until: number): Intervention[] {
+/** About two edits per second: set adds and removes, and text edits. */
+export function drawCrdtEdits(
+  dice: Dice,
+  clients: readonly string[],
+  until: number,
+): Intervention[] {
   const acts: Intervention[] = [];
   for (let at = 1000 * MS; at < until; at += dice.between(1, 1000) * MS) {
     const item = dice.oneOf(ITEMS);
     const place = dice.below(20);
     const [key, name, fields] = dice.oneOf([
       ['green', 'add', { item }],
-      // These nobody takes off.
+      // Unique items that are never removed.
       ['green', 'add', { item: `${item} ${acts.length}` }],
       ['green', 'remove', { item }],
       ['blue', 'write', { text: item }],
@@ -194,7 +203,7 @@ export function actsOf(dice: Dice, clients: readonly string[], until: number): I
   return acts;
 }
 
-/** All at once. Clocks stay as they are: nothing may depend on them. */
+/** Repairs all faults at once, except clock skew, on which recovery must not depend. */
 export function repairOf({ fibres, hosts }: Breakable, at: number): Intervention[] {
   const pairs = pairsOf(hosts);
   const reset = (path: string): Intervention => ({ kind: 'set', at, path, value: 0 });

@@ -1,7 +1,7 @@
 /**
- * Partitions that follow the run, as Jepsen's nemesis follows the primaries. Some bugs need a partition in the few
- * milliseconds between an election and the new leader's first entry, which a blind draw hardly ever hits. The sides
- * are still random, and what comes out is an ordinary timeline.
+ * Partitions timed by the run's elections, as Jepsen's nemesis targets primaries. Some bugs need a partition in
+ * the few milliseconds between an election and the leader's first entry, which random timing rarely hits. The
+ * sides are still random, and the result is an ordinary timeline.
  */
 import type { Observer } from '../kernel/ports.ts';
 import type { Micros } from '../model.ts';
@@ -22,7 +22,7 @@ class Elections implements Observer {
   }
 }
 
-/** Two random sides in place of those before; one of them may be empty. */
+/** Replaces the current partition with a random two-way split. One side may be empty. */
 function partition(dice: Dice, hosts: readonly string[], at: Micros): Intervention[] {
   const side = hosts.filter(() => dice.chance(50));
   const all = pairsOf(hosts);
@@ -31,7 +31,10 @@ function partition(dice: Dice, hosts: readonly string[], at: Micros): Interventi
   return pairs.length === 0 ? [healed] : [healed, { kind: 'block', at, pairs }];
 }
 
-/** The run's timeline with a partition right after each election, or after `patience` without one, until `end`. */
+/**
+ * Returns the run's timeline plus a partition right after each election, or after `patience` without an election,
+ * until `end`.
+ */
 export function withNemesis(
   run: Run & { readonly scenario: Scenario },
   dice: Dice,

@@ -1,61 +1,61 @@
-/** What a random run may be told beforehand: knobs that a promise or a bug is about, never a schedule. */
+/** Constraints on a generated run: settings relevant to a property or bug, never a schedule. */
 import type { Micros } from '../model.ts';
-import type { DynamoWritten } from '../protocol/dynamo/written.ts';
+import type { DynamoScenarioSettings } from '../protocol/dynamo/settings-schema.ts';
 import { MODES } from '../protocol/modes.ts';
-import type { RaftWritten } from '../protocol/raft/written.ts';
+import type { RaftScenarioSettings } from '../protocol/raft/settings-schema.ts';
 import type { Mode, ServiceSettings } from '../scenario/types.ts';
 
-/** Everything that can go wrong, by how often it is drawn; what mends it is drawn as often. */
-export type Weather = Readonly<Record<FaultKind, number>>;
+/** Relative weight of each fault kind. Its repair is drawn about as often. */
+export type FaultWeights = Readonly<Record<FaultKind, number>>;
 export type FaultKind =
   'cut' | 'crash' | 'pause' | 'block' | 'hold' | 'skew' | 'storm' | 'loss' | 'delay' | 'disk';
 
 export interface Profile {
   readonly modes: readonly Mode[];
-  /** Over what is drawn. */
+  /** Overrides the randomly drawn service settings. */
   readonly service: Partial<Pick<ServiceSettings, 'read' | 'write' | 'quorum' | 'readRepair'>>;
-  readonly raft: RaftWritten;
-  readonly dynamo: DynamoWritten;
-  /** Over the usual weather; 0 = never. */
-  readonly weather: Partial<Weather>;
-  /** Clients that try again; 0 = nobody does. */
+  readonly raft: RaftScenarioSettings;
+  readonly dynamo: DynamoScenarioSettings;
+  /** Overrides the default fault weights; 0 disables a fault kind. */
+  readonly weather: Partial<FaultWeights>;
+  /** Retries per client operation; 0 = none, null = random. */
   readonly retries: number | null;
-  /** Micros without an answer after which they ask again; 0 = never, null = drawn. */
+  /** Microseconds without a reply before a client resends; 0 = never, null = random. */
   readonly retryAfter: Micros | null;
-  /** Micros between two requests of a customer at least; null = drawn. */
+  /** Minimum microseconds between a client's requests; null = random. */
   readonly gap: Micros | null;
-  /** Customers set balances and remove them, in place of paying; null = drawn. */
+  /** If true, clients set and delete balances instead of paying; null = random. */
   readonly removes: boolean | null;
-  /** People keep what merges: a number, a list and a page, in place of wallets. */
+  /** If true, uses mergeable data (a counter, a set and a text) instead of wallets. */
   readonly merging: boolean;
-  /** People pay each other through a service between two banks, in place of paying from wallets. */
+  /** If true, clients pay each other through an interbank service instead of from wallets. */
   readonly paying: boolean;
-  /** Clocks may differ from the start. */
+  /** If true, clocks may differ from the start of the run. */
   readonly clocks: boolean;
-  /** By place, what its clock gains in a second, in micros; null = drawn. */
+  /** Clock drift per site, in microseconds per second; null = random. */
   readonly drifts: readonly number[] | null;
-  /** Mean micros between two changes of who decides, under Raft; 0 = nobody changes it, null = drawn. */
+  /** Mean microseconds between Raft membership changes; 0 = never, null = random. */
   readonly changes: Micros | null;
-  /** An operator's changes leave out one host at most, as in a rolling replacement; else any of them. */
+  /** If true, each new membership omits at most one host, as in a rolling replacement. */
   readonly rolling: boolean;
-  /** The hosts are partitioned anew at each election, and after so many micros without one; 0 = never. */
+  /** Repartitions the hosts at each election, or after this many microseconds without one; 0 = off. */
   readonly nemesis: Micros;
-  /** How often the service is given another mode; null = drawn. */
+  /** Number of mode switches; null = random. */
   readonly switches: number | null;
-  /** How many single messages hands drop, hold or send twice; 0 = none. */
+  /** Number of individual messages to drop, hold or duplicate. */
   readonly touches: number;
-  /** Disks take this long at most, in micros; null = drawn. */
+  /** Maximum disk latency in microseconds; null = random. */
   readonly disk: Micros | null;
-  /** How many places there are, and copies; null = drawn. */
+  /** Number of sites, each with one replica; null = random. */
   readonly places: number | null;
-  /** Customers stop once all is repaired: nothing new covers what was missed. null = drawn. */
+  /** If true, clients stop at the repair, so new writes cannot mask missed ones; null = random. */
   readonly stops: boolean | null;
-  /** Micros before the first fault, and mean micros between two; null = drawn. */
+  /** Microseconds before the first fault. `pace` is the mean gap between faults; null = random. */
   readonly calm: Micros;
   readonly pace: Micros | null;
 }
 
-export const ANYTHING: Profile = {
+export const DEFAULT_PROFILE: Profile = {
   modes: MODES,
   service: {},
   raft: {},
@@ -73,7 +73,7 @@ export const ANYTHING: Profile = {
   rolling: false,
   nemesis: 0,
   switches: null,
-  // Runs that were drawn before there were such hands stay as they are.
+  // Off by default, so that existing seeds keep producing the same runs.
   touches: 0,
   disk: null,
   places: null,
@@ -82,14 +82,13 @@ export const ANYTHING: Profile = {
   pace: null,
 };
 
-/** The same knobs and trouble without the mistake. */
-export function sound(profile: Profile): Profile {
+export function withoutBug(profile: Profile): Profile {
   const { bug: _raft, ...raft } = profile.raft;
   const { bug: _dynamo, ...dynamo } = profile.dynamo;
   return { ...profile, raft, dynamo };
 }
 
-export const USUAL: Weather = {
+export const DEFAULT_FAULT_WEIGHTS: FaultWeights = {
   cut: 10,
   crash: 6,
   pause: 3,

@@ -1,37 +1,41 @@
-/** One seed of the swarm: a random run, simulated to its end and held against what it promises. */
+/** Runs one swarm seed: simulates a random run to its end and checks its properties. */
 import type { Micros } from '../model.ts';
 import { createSimulation } from '../scenario/create.ts';
 import type { Scenario } from '../scenario/types.ts';
 import { RECOVERED_AT, drawRun } from './draw.ts';
 import type { SwarmRun } from './draw.ts';
 import type { Profile } from './profile.ts';
-import type { Seen, SwarmPromise } from './promise.ts';
-import { promisesOf } from './promises.ts';
+import type { SwarmObservation, SwarmProperty } from './property.ts';
+import { applicableProperties } from './properties.ts';
 import { evidenceOf } from './raft/evidence.ts';
-import type { Evidence } from './raft/evidence.ts';
+import type { RaftEvidence } from './raft/evidence.ts';
 import { RaftInvariants, observeRaft } from './raft/invariants.ts';
 
-export interface Caught {
+export interface SwarmFailure {
   readonly seed: number;
   readonly promise: string;
-  readonly kind: SwarmPromise['kind'];
+  readonly kind: SwarmProperty['kind'];
   readonly run: SwarmRun;
 }
 
 /**
- * The first promise that this run breaks, safety before liveness; null: it keeps all it gives. `only`:
- * the others are not looked at. `until`: whether it is broken by then.
+ * The first property that the run violates (safety before liveness), or null. `only` checks a single property;
+ * `until` stops the run early.
  */
-export function judge(run: SwarmRun, only?: string, until?: Micros): SwarmPromise | null {
-  const seen = watched(run);
+export function firstViolatedProperty(
+  run: SwarmRun,
+  only?: string,
+  until?: Micros,
+): SwarmProperty | null {
+  const seen = observeRun(run);
   seen.simulation.runUntil(until ?? run.scenario.duration);
-  const { promises, knobs } = promisesOf(run.scenario);
+  const { promises, knobs } = applicableProperties(run.scenario);
   const asked = promises.filter(({ name }) => only === undefined || name === only);
   return asked.find((promise) => !promise.kept(seen, knobs)) ?? null;
 }
 
-/** A run at its beginning, with all that promises are judged by. */
-function watched(run: SwarmRun): Seen {
+/** Creates the simulation with the observers that the properties need. */
+function observeRun(run: SwarmRun): SwarmObservation {
   const invariants = new RaftInvariants();
   const simulation = createSimulation(run, {
     chronicle: false,
@@ -40,46 +44,43 @@ function watched(run: SwarmRun): Seen {
   return { simulation, invariants };
 }
 
-/** How exactly the moment of a breach is known. */
+/** Resolution of the violation time, in microseconds. */
 const STEP = 20_000;
 
-export interface SwarmBreach {
+export interface SwarmViolation {
   readonly at: Micros;
-  readonly evidence: Evidence | null;
+  readonly evidence: RaftEvidence | null;
 }
 
-/**
- * When the promise was no longer kept, to 20 ms; one about what comes after the repair is broken once there
- * was time enough for it.
- */
-export function breachOf({ run, promise, kind }: Caught): SwarmBreach {
-  const { promises, knobs } = promisesOf(run.scenario);
+/** Finds when the property was first violated, to within 20 ms. Liveness violations are dated `RECOVERED_AT`. */
+export function locateViolation({ run, promise, kind }: SwarmFailure): SwarmViolation {
+  const { promises, knobs } = applicableProperties(run.scenario);
   const asked = promises.find(({ name }) => name === promise);
   if (kind === 'liveness' || !asked) return { at: RECOVERED_AT, evidence: null };
-  const seen = watched(run);
+  const seen = observeRun(run);
   let at = 0;
   do seen.simulation.runUntil((at += STEP));
   while (at < run.scenario.duration && asked.kept(seen, knobs));
   return { at, evidence: evidenceOf(seen, promise) };
 }
 
-/** See `judge`. */
-export function trySeed(seed: number, profile: Profile, only?: string): Caught | null {
+/** Generates and checks the run for a seed. Returns null if no property is violated. */
+export function trySeed(seed: number, profile: Profile, only?: string): SwarmFailure | null {
   const run = drawRun(seed, profile);
-  const broken = judge(run, only);
+  const broken = firstViolatedProperty(run, only);
   return broken && { seed, promise: broken.name, kind: broken.kind, run };
 }
 
-/** Runs that shrinking may try. */
+/** Maximum number of runs that shrinking may try. */
 const TRIES = 200;
 
 /**
- * The same breach, no later, with the fewest faults: halves, then ever smaller parts of the timeline are
- * left out for as long as the same promise is still broken. The repair stays.
+ * Minimizes the fault timeline: removes halves, then smaller parts, while the same property is still violated no
+ * later than before. Keeps the final repair.
  */
-export function shrunk(caught: Caught, most = TRIES): SwarmRun {
-  const { promise, run, kind } = caught;
-  const { at: brokenAt } = breachOf(caught);
+export function shrinkFailure(failure: SwarmFailure, most = TRIES): SwarmRun {
+  const { promise, run, kind } = failure;
+  const { at: brokenAt } = locateViolation(failure);
   const until = kind === 'liveness' ? run.scenario.duration : brokenAt;
   const whole = run.scenario;
   const repairedAt = whole.timeline.at(-1)?.at ?? 0;
@@ -88,14 +89,14 @@ export function shrunk(caught: Caught, most = TRIES): SwarmRun {
     ...run,
     scenario: { ...whole, timeline: [...faults, ...repair] },
   });
-  // What had not happened yet had no part in it.
+  // Faults after the violation cannot have caused it.
   let faults = whole.timeline.filter(({ at }) => at < repairedAt && at <= brokenAt);
   let tries = 0;
   for (let size = Math.ceil(faults.length / 2); size >= 1 && tries < most;) {
     let found = false;
     for (let from = 0; from < faults.length && tries < most; tries++) {
       const fewer = [...faults.slice(0, from), ...faults.slice(from + size)];
-      if (judge(runOf(fewer), promise, until)) {
+      if (firstViolatedProperty(runOf(fewer), promise, until)) {
         faults = fewer;
         found = true;
       } else from += size;

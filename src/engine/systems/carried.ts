@@ -2,16 +2,16 @@
  * A system as one scenario, whose field `system` holds the rest of the record. Links, run files, storage and the
  * editor carry a scenario, and so they carry a system.
  */
-import type { Problem } from '../format/problem.ts';
-import { isFields } from '../format/spelling.ts';
-import type { Fields } from '../format/spelling.ts';
+import type { Problem } from '../validation/problem.ts';
+import { isFields } from '../validation/spelling.ts';
+import type { UnknownFields } from '../validation/spelling.ts';
 import type { Run, Scenario } from '../scenario/types.ts';
 import { builtInSystem } from './index.ts';
 import { judgeSystem } from './schema.ts';
 import { startingScenario } from './system.ts';
 import type { SystemRecord } from './system.ts';
 
-function restOf({ scenario, ...rest }: SystemRecord): Fields {
+function restOf({ scenario, ...rest }: SystemRecord): UnknownFields {
   return rest.freePlay ? { ...rest, timeline: scenario.timeline } : rest;
 }
 
@@ -21,7 +21,7 @@ export const scenarioCarrying = (system: SystemRecord): Scenario => ({
 });
 
 /** The file that these two make, still to be validated. A timeline in the scenario ends free play. */
-export function fileOf(carrying: Scenario, rest: Fields): Fields {
+export function fileOf(carrying: Scenario, rest: UnknownFields): UnknownFields {
   const { system: _, ...scenario } = carrying;
   const { freePlay, timeline = [], ...others } = rest;
   if (freePlay === undefined || scenario.timeline.length > 0)
@@ -73,7 +73,7 @@ export function systemOf(scenario: Run['scenario']): Carried | undefined {
     if (system) return { record: system, ...builtIn, reduced: [...reduced] };
     const parts = problems.map(partAt);
     for (const [field] of parts) reduced.add(field!);
-    rest = without(rest, parts) as Fields;
+    rest = without(rest, parts) as UnknownFields;
   }
   return undefined;
 }
@@ -104,5 +104,7 @@ export function withRenamedInSystem(
     );
   };
   const { system } = scenario;
-  return isFields(system) ? { ...scenario, system: renamed(system, '') as Fields } : scenario;
+  return isFields(system)
+    ? { ...scenario, system: renamed(system, '') as UnknownFields }
+    : scenario;
 }

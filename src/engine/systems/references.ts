@@ -1,9 +1,9 @@
 /** Whether all that a system names exists, and every run that it can ask for resolves. */
-import { KINDS } from '../data/index.ts';
-import { contradiction, unknown } from '../format/checks.ts';
-import type { Refused } from '../format/checks.ts';
-import { refused } from '../format/problem.ts';
-import type { Parsed, Problem } from '../format/problem.ts';
+import { KINDS } from '../datatypes/index.ts';
+import { fieldConflict, unknown } from '../validation/checks.ts';
+import type { ValidationFailure } from '../validation/checks.ts';
+import { refused } from '../validation/problem.ts';
+import type { Parsed, Problem } from '../validation/problem.ts';
 import { MODES } from '../protocol/modes.ts';
 import type { Condition } from '../reading/conditions.ts';
 import { isOfOtherRun, measurementsIn } from '../reading/evaluate.ts';
@@ -12,7 +12,7 @@ import { assign } from '../scenario/assign.ts';
 import { checkRunReferences } from '../scenario/references.ts';
 import { parseChosen, scenarioProblems } from '../scenario/schema.ts';
 import { resolveScenario } from '../scenario/settings.ts';
-import type { Looked, Run, Scenario, Setting } from '../scenario/types.ts';
+import type { ScenarioFocus, Run, Scenario, Setting } from '../scenario/types.ts';
 import { DEFAULT_CHOICE } from './controls.ts';
 import type { Controls } from './controls.ts';
 import { runOf } from './runs.ts';
@@ -20,7 +20,7 @@ import type { Action, Ending } from './story.ts';
 import type { Poll, Setup, SystemRecord, Variant } from './system.ts';
 import { readingsIn } from './text.ts';
 
-type Found = Generator<Refused | null | undefined | false>;
+type Found = Generator<ValidationFailure | null | undefined | false>;
 type Ids = ReturnType<typeof idsIn>;
 
 /** Choices that a problem lists. */
@@ -34,7 +34,7 @@ const among = (what: string, id: string | undefined, ids: readonly string[], pat
   !ids.includes(id) &&
   refused('unknown-reference', path, { what, id, choices: listed(ids) });
 
-const below = (path: string, { problem }: Refused): Refused =>
+const below = (path: string, { problem }: ValidationFailure): ValidationFailure =>
   refused(problem.kind, [path, problem.path].filter(Boolean).join('.'), problem.parameters);
 
 const at = (path: string, found: Parsed<unknown> | null) =>
@@ -133,7 +133,7 @@ class Checker {
     return !run.ok && below(path, run);
   }
 
-  private view({ service, key }: Looked, path: string) {
+  private view({ service, key }: ScenarioFocus, path: string) {
     const { services } = this.scenarios[0]!;
     return (
       among('service', service, Object.keys(services), `${path}.service`) ||
@@ -199,7 +199,7 @@ class Checker {
       for (const [j, { after, action, say }] of steps.entries()) {
         const [step, before] = [j, j - 1].map((k) => `tries.${i}.steps.${k}`) as [string, string];
         if (after < (steps[j - 1]?.after ?? 0))
-          yield contradiction(`${step}.after`, 'below', `${before}.after`);
+          yield fieldConflict(`${step}.after`, 'below', `${before}.after`);
         yield action && this.action(action, state, `${step}.action`);
         yield this.say(say, step);
       }
@@ -232,7 +232,7 @@ class Checker {
     if (problem) return problem;
     const other = measurementsIn(this.system.readings[reading]!).find(isOfOtherRun);
     const field = other?.strategy === undefined ? 'mode' : 'strategy';
-    return other && contradiction(path, 'either', `readings.${reading}.${field}`);
+    return other && fieldConflict(path, 'either', `readings.${reading}.${field}`);
   }
 
   private variant(name: string, { only = {}, settings = [], crashLeader }: Variant) {
@@ -293,7 +293,7 @@ class Checker {
         this.reading(claim.reading, `${path}.reading`) ||
         this.setup(claim, path) ||
         (typeof claim.at === 'object' && this.poll(claim.at, `${path}.at`)) ||
-        (reversed && contradiction(`${path}.${reversed}.0`, 'above', `${path}.${reversed}.1`));
+        (reversed && fieldConflict(`${path}.${reversed}.0`, 'above', `${path}.${reversed}.1`));
       yield problem;
       if (problem || this.unsound.has(claim.variant)) continue;
       const others = measurementsIn(readings[claim.reading]!)
@@ -303,7 +303,7 @@ class Checker {
         const run = this.resolve(setup);
         if (!run.ok) yield below(path, run);
         else if (typeof claim.at === 'number' && claim.at > run.value.duration)
-          yield contradiction(`${path}.at`, 'above', 'scenario.duration');
+          yield fieldConflict(`${path}.at`, 'above', 'scenario.duration');
       }
     }
   }

@@ -1,16 +1,25 @@
 /** A system as a file: its shape and its limits. references.ts checks that what it names exists. Never throws. */
 import * as v from 'valibot';
-import { fieldsOf, id, key, list, micros, number, timer, word } from '../format/fields.ts';
-import { LIMITS } from '../format/limits.ts';
-import type { Problem } from '../format/problem.ts';
-import { judgeShape } from '../format/shape.ts';
-import { isFields, matcher, respelled } from '../format/spelling.ts';
-import { withUnits } from '../format/units.ts';
+import {
+  fieldsOf,
+  id,
+  key,
+  listSchema,
+  micros,
+  number,
+  timer,
+  word,
+} from '../validation/fields.ts';
+import { LIMITS } from '../validation/limits.ts';
+import type { Problem } from '../validation/problem.ts';
+import { judgeShape } from '../validation/shape.ts';
+import { isFields, matcher, respelled } from '../validation/spelling.ts';
+import { withUnits } from '../validation/units.ts';
 import type { Condition } from '../reading/conditions.ts';
 import { namedReading, names } from '../reading/schema.ts';
 import { respelledScenario } from '../scenario/respell.ts';
 import { intervention, interventions, mode, scenarioSchema, setting } from '../scenario/schema.ts';
-import type { Looked } from '../scenario/types.ts';
+import type { ScenarioFocus } from '../scenario/types.ts';
 import type { Controls, ScoreboardRow, Slider, View } from './controls.ts';
 import { referenceProblems } from './references.ts';
 import type { Action, Ending, Try, TryStep } from './story.ts';
@@ -49,8 +58,8 @@ const setup = { variant: optional(word), strategy: optional(word) };
 
 const variant = fieldsOf<Variant>({
   only: optional(fieldsOf<Required<Variant>['only']>({ service: names, site: names })),
-  settings: optional(list(setting, LIMITS.settings) as Of<Required<Variant>['settings']>),
-  timeline: optional(list(intervention, LIMITS.timeline)),
+  settings: optional(listSchema(setting, LIMITS.settings) as Of<Required<Variant>['settings']>),
+  timeline: optional(listSchema(intervention, LIMITS.timeline)),
   crashLeader: optional(
     fieldsOf<Required<Variant>['crashLeader']>({
       service: word,
@@ -70,7 +79,11 @@ const claim = fieldsOf<Claim>({
   mean: optional(range),
 });
 
-const among = v.strictTuple([word, v.literal('in'), list(v.nullable(finite), MOST.conditions, 1)]);
+const among = v.strictTuple([
+  word,
+  v.literal('in'),
+  listSchema(v.nullable(finite), MOST.conditions, 1),
+]);
 const compared = v.strictTuple([
   word,
   v.picklist(['is', '>=', '<=']),
@@ -92,9 +105,9 @@ const sentences = optional(
 );
 
 const endings = optional(
-  list(
+  listSchema(
     fieldsOf<Ending>({
-      if: optional(list(condition, MOST.conditions)),
+      if: optional(listSchema(condition, MOST.conditions)),
       say: textKey,
       continues: yes,
     }),
@@ -109,7 +122,7 @@ const pageActions: { [A in PageAction as A['kind']]: Of<A> } = {
   strategy: v.strictObject({ kind: v.literal('strategy'), name: word }),
   settings: v.strictObject({
     kind: v.literal('settings'),
-    settings: list(setting, LIMITS.settings, 1),
+    settings: listSchema(setting, LIMITS.settings, 1),
   }),
   speed: v.strictObject({ kind: v.literal('speed'), factor: number(0.001, 100) }),
 };
@@ -132,30 +145,30 @@ const step = fieldsOf<TryStep>({
 const oneTry = fieldsOf<Try>({
   id: word,
   from: played,
-  view: optional(fieldsOf<Looked>({ service: word, key })),
+  view: optional(fieldsOf<ScenarioFocus>({ service: word, key })),
   host: optional(id),
-  steps: list(step, MOST.steps, 1),
+  steps: listSchema(step, MOST.steps, 1),
   endings,
 });
 
 const row = fieldsOf<ScoreboardRow>({
   reading: word,
   must: optional(condition),
-  related: optional(list(word, MOST.related)),
+  related: optional(listSchema(word, MOST.related)),
 });
 const ofView = {
-  choices: optional(list(word, MOST.choices)),
-  scoreboard: optional(list(row, MOST.scoreboard)),
+  choices: optional(listSchema(word, MOST.choices)),
+  scoreboard: optional(listSchema(row, MOST.scoreboard)),
 };
 const sliderStep = fieldsOf<Slider['steps'][number]>({
   id: word,
-  settings: list(setting, LIMITS.settings),
+  settings: listSchema(setting, LIMITS.settings),
 });
-const slider = fieldsOf<Slider>({ id: word, steps: list(sliderStep, MOST.sliderSteps, 1) });
+const slider = fieldsOf<Slider>({ id: word, steps: listSchema(sliderStep, MOST.sliderSteps, 1) });
 const grid = fieldsOf<Required<Controls>['grid']>({
-  rows: list(word, LIMITS.strategies, 1),
-  columns: list(word, MOST.variants, 1),
-  cell: list(word, MOST.scoreboard, 1),
+  rows: listSchema(word, LIMITS.strategies, 1),
+  columns: listSchema(word, MOST.variants, 1),
+  cell: listSchema(word, MOST.scoreboard, 1),
   at: optional(time),
 });
 
@@ -167,18 +180,18 @@ export const systemSchema = fieldsOf<SystemRecord & { version: 1 }>({
   scenario: ownScenario,
   freePlay: yes,
   ...ofView,
-  views: optional(list(fieldsOf<View>({ service: word, key, ...ofView }), MOST.views)),
-  sliders: optional(list(slider, MOST.sliders)),
+  views: optional(listSchema(fieldsOf<View>({ service: word, key, ...ofView }), MOST.views)),
+  sliders: optional(listSchema(slider, MOST.sliders)),
   clock: optional(
     fieldsOf<Required<SystemRecord>['clock']>({ hour: micros(1000, LIMITS.duration) }),
   ),
-  tries: optional(list(oneTry, MOST.tries)),
+  tries: optional(listSchema(oneTry, MOST.tries)),
   endings,
   readings: optional(named(namedReading, MOST.readings), {}),
   variants: optional(named(variant, MOST.variants), {}),
   grid: optional(grid),
   preview: optional(fieldsOf<Setup>(setup)),
-  claims: optional(list(claim, MOST.claims), []),
+  claims: optional(listSchema(claim, MOST.claims), []),
   text: optional(
     fieldsOf<Required<SystemRecord>['text']>({
       en: sentences,

@@ -1,11 +1,11 @@
 /**
- * What a phone does once a change is Pending: it asks what became of it, after pauses that may grow, and
- * without waiting for the last reply. A check reads the key; where that knows nothing of the change, the phone
- * calls it off, so that it cannot happen later. Checks are no operations of the history: nobody asked for them.
+ * Clients that poll for the outcome of a pending write, with backoff and without waiting for the previous reply. A
+ * poll reads the key. If the key has no record of the write, the client cancels it so that it cannot apply later.
+ * Polls are not recorded in the history.
  */
 import { History } from '../history/recorder.ts';
 import type { ClientOut } from '../kernel/ports.ts';
-import { CALLERS, STEPS, clientOf, operationId, ordinalOf, wishOf } from '../model.ts';
+import { CALLERS, STEPS, clientOf, operationId, ordinalOf, parentOperation } from '../model.ts';
 import type {
   Change,
   ClientId,
@@ -16,10 +16,10 @@ import type {
   OperationId,
   Reply,
 } from '../model.ts';
-import { Clients } from './clients.ts';
+import { SimulatedClients } from './clients.ts';
 import type { ClientConfig } from './clients.ts';
 
-/** The structural twin of a service's `checks`. */
+/** Structurally identical to `Checks` in the scenario types. */
 export interface CheckSchedule {
   readonly first: Micros;
   readonly pause: Micros;
@@ -27,40 +27,40 @@ export interface CheckSchedule {
   readonly most: number;
 }
 
-/** How the phones of one service ask, and what they make of an answer. */
-export interface Conduct {
-  /** Absent: they ask only when their owner does. */
+/** How a service's clients poll for pending writes and interpret the replies. */
+export interface PollingPolicy {
+  /** The polling schedule. Undefined means clients check only on the user's request. */
   readonly checks: CheckSchedule | undefined;
-  /** Whether a key keeps each change, so that it can be asked about one. */
+  /** True if the key records each write, so that a write's outcome can be queried. */
   readonly keeps: (key: Key) => boolean;
-  /** What a key's content says came of a change; null: it is not over, or not known there. */
+  /** The write's outcome according to the key's content; null if unfinished or not recorded. */
   readonly told: (key: Key, content: Content, id: OperationId, change: Change) => string | null;
-  /** What keeps a change from happening that the content knows nothing of; null: it is known. */
+  /** The change that cancels a write missing from the content; null if the write is recorded. */
   readonly callOff: (key: Key, content: Content, id: OperationId) => Change | null;
 }
 
-/** A change that was Pending, and what its phone has learned since. */
+/** Polling state of a write whose outcome was unknown (shown as Pending). */
 export interface Inquiry {
   readonly id: OperationId;
-  /** Checks sent so far, and when the next leaves; null: none will. */
+  /** Number of polls sent. `nextAt` is the time of the next poll, or null if none is scheduled. */
   readonly checks: number;
   readonly nextAt: Micros | null;
-  /** From the last check to that. */
+  /** Delay between the last poll and the next. */
   readonly pause: Micros;
-  /** What the last answer showed of the key, and when it came. */
+  /** The key's content in the last reply, and when that reply arrived. */
   readonly seen: { readonly content: Content; readonly at: Micros } | null;
-  /** What came of it; null: still Pending. */
+  /** The write's outcome, or null while it is pending. */
   readonly told: string | null;
 }
 
-/** Ids of checks lie above those of calls and of what calls came to. */
+/** Polls use ids above those of service-to-service calls and their results. */
 const CHECKERS = 7 * CALLERS;
 const CALL_OFF = STEPS - 1;
-/** Of a phone's Pending changes only the newest cause checks; each answer tells of the older ones, too. */
+/** Only this many of a client's newest pending writes are polled; replies also cover older ones. */
 const AT_ONCE = 4;
 
-const idOf = (wish: OperationId, step: number): OperationId =>
-  operationId(CHECKERS + clientOf(wish), STEPS * ordinalOf(wish) + step);
+const idOf = (parent: OperationId, step: number): OperationId =>
+  operationId(CHECKERS + clientOf(parent), STEPS * ordinalOf(parent) + step);
 
 const recent = (times: readonly Micros[], now: Micros): Micros[] =>
   times.filter((at) => now - at < 1_000_000);
@@ -70,24 +70,24 @@ function contentIn({ outcome, seen, data, is }: Reply): Content | null {
   return is === undefined ? (seen ?? null) : { data: data ?? null, is };
 }
 
-export class CheckingClients extends Clients {
-  /** By client. */
-  private readonly conducts: readonly Conduct[];
-  /** By client, oldest first; lists are replaced, never changed. */
+export class CheckingClients extends SimulatedClients {
+  /** Indexed by client. */
+  private readonly conducts: readonly PollingPolicy[];
+  /** Indexed by client, oldest first. The inner lists are immutable. */
   private readonly inquiries: (readonly Inquiry[])[];
 
   /** By client, when its latest status checks were sent. */
   private readonly checkedAt: (readonly Micros[])[];
 
-  /** `original` is for `clone`. */
+  /** `original` is passed only by `clone`. */
   constructor(
     configs: readonly ClientConfig[],
-    conducts: readonly Conduct[],
+    policies: readonly PollingPolicy[],
     history = new History(),
     original?: CheckingClients,
   ) {
     super(configs, history, original);
-    this.conducts = conducts;
+    this.conducts = policies;
     this.inquiries = original?.inquiries.slice() ?? configs.map(() => []);
     this.checkedAt = original?.checkedAt.slice() ?? configs.map(() => []);
   }
@@ -96,7 +96,7 @@ export class CheckingClients extends Clients {
     return new CheckingClients(this.configs, this.conducts, this.history.clone(), this);
   }
 
-  /** Undefined: it was never Pending. */
+  /** Returns undefined if the operation was never pending. */
   inquiry(id: OperationId): Inquiry | undefined {
     return this.inquiries[clientOf(id)]?.findLast((one) => one.id === id);
   }
@@ -106,7 +106,7 @@ export class CheckingClients extends Clients {
     return this.checkedAt.flatMap((times, client) => recent(times, now).map(() => client));
   }
 
-  /** Tokens below 0 are those of checks. */
+  /** Negative tokens are poll timers. */
   override alarm(now: Micros, client: ClientId, token: number, out: ClientOut): void {
     if (token < 0) return this.check(now, operationId(client, -token - 1), out);
     const open = this.openOperation(client);
@@ -121,13 +121,13 @@ export class CheckingClients extends Clients {
     reply: Reply,
     out: ClientOut,
   ): void {
-    if (clientOf(id) >= CHECKERS) return this.learn(now, wishOf(id), reply, out);
+    if (clientOf(id) >= CHECKERS) return this.learn(now, parentOperation(id), reply, out);
     const open = this.openOperation(client);
     super.reply(now, client, id, reply, out);
     this.afterwards(now, open, out);
   }
 
-  /** An operation that was open may be Pending now, or have an answer that tells of earlier ones. */
+  /** Starts polling if the operation just became pending; otherwise uses its reply to resolve earlier writes. */
   private afterwards(now: Micros, id: OperationId | null, out: ClientOut): void {
     if (id === null) return;
     const { client, op, outcome, reply } = this.history.operation(id)!;
@@ -160,31 +160,31 @@ export class CheckingClients extends Clients {
     if (nextAt !== null) out.setAlarm(client, nextAt, -ordinalOf(id) - 1);
   }
 
-  /** An answer about the key of the operation `about` tells of all that is Pending there. */
+  /** Updates all pending writes on the key of operation `about` from this reply. */
   private learn(now: Micros, about: OperationId, reply: Reply, out: ClientOut): void {
     const content = contentIn(reply);
     if (!content) return;
     const { client, op: asked } = this.history.operation(about)!;
-    const conduct = this.conducts[client]!;
+    const policy = this.conducts[client]!;
     let isCalledOff = false;
     for (const inquiry of this.inquiries[client]!) {
       if (inquiry.told !== null) continue;
       const { id } = inquiry;
       const { op } = this.history.operation(id)!;
       if (op.f !== 'update' || op.key !== asked.key) continue;
-      const told = conduct.told(op.key, content, id, op.change);
+      const told = policy.told(op.key, content, id, op.change);
       const nextAt = told === null ? inquiry.nextAt : null;
       this.replace({ ...inquiry, seen: { content, at: now }, told, nextAt });
-      // One at a time: its answer leads to the next.
-      const change = conduct.checks && conduct.callOff(op.key, content, id);
+      // Cancel one write at a time; the reply triggers the next cancellation.
+      const change = policy.checks && policy.callOff(op.key, content, id);
       if (!change || isCalledOff) continue;
       this.ask(idOf(id, CALL_OFF), { f: 'update', key: op.key, change }, inquiry, out);
       isCalledOff = true;
     }
-    if (conduct.checks) this.resume(now, client, conduct.checks, out);
+    if (policy.checks) this.resume(now, client, policy.checks, out);
   }
 
-  /** Once newer ones have ended, one that made room for them has its checks again. */
+  /** Resumes polling a write that was suspended by the `AT_ONCE` limit, once there is room. */
   private resume(
     now: Micros,
     client: ClientId,

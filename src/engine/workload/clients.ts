@@ -1,7 +1,7 @@
 /**
- * The people of a scenario: phones that act by hand and crowds with an open-loop workload. They send
- * requests, wait until a deadline, retry what was definitely refused, and record the history at the client
- * edge. One operation is one interval and one id, retries included.
+ * Simulated clients: phones driven by interventions, and open-loop workloads. They send requests, wait until a
+ * deadline, retry definite failures and record the history at the client edge. An operation has one id and one
+ * interval, including its retries.
  */
 import type { ClientOut, ClientPort, Slot } from '../kernel/ports.ts';
 import { clientOf, operationId, ordinalOf, unboxed } from '../model.ts';
@@ -18,44 +18,44 @@ import type {
   Replacement,
 } from '../model.ts';
 import { History } from '../history/recorder.ts';
-import { between, drawOperation, firstArrival, nextArrival } from './schedule.ts';
+import { intBetween, drawOperation, firstArrival, nextArrival } from './schedule.ts';
 import type { OpenLoop } from './schedule.ts';
 
-/** One client, its names resolved to indices. */
+/** A client's settings, with ids resolved to indexes. */
 export interface ClientConfig {
-  /** Site index of the person's home. */
+  /** Index of the client's home site. */
   readonly place: number;
   readonly service: string;
   /** The replica that coordinates for this client: its slot, and its index in the service. */
   readonly slot: Slot;
   readonly replica: ReplicaId;
   readonly deadline: Micros;
-  /** How often a definite refusal is tried again before the deadline. */
+  /** Maximum number of retries of a definite failure before the deadline. */
   readonly retries: number;
-  /** Without any answer for this long the request is sent again, within `retries`. */
+  /** Timeout after which an unanswered request is resent. Counts against `retries`. */
   readonly retryAfter?: Micros;
   readonly workload?: OpenLoop;
-  /** Keys at which a write is sent as an `add`, so that it merges. */
+  /** Keys for which a write is sent as an `add`, so that it merges. */
   readonly mergedWrites?: ReadonlySet<Key>;
-  /** Reads back every acknowledged change of that client, so long after its answer. */
+  /** Reads back each acknowledged write of `client`, `after` its reply. */
   readonly follows?: { readonly client: ClientId; readonly after: Micros };
 }
 
-/** What a hand asks for: the structural twin of a scenario's act. */
-export type HandAct =
+/** A request made by an intervention. Structurally identical to the scenario's `ClientRequest`. */
+export type ManualRequest =
   | { readonly kind: 'check'; readonly key: Key }
   | { readonly kind: 'change'; readonly key: Key; readonly change: Change | Replacement };
 
-function operationOf(hand: HandAct): Operation {
-  const { key } = hand;
-  if (hand.kind === 'check') return { f: 'read', key };
-  const { change } = hand;
+function operationOf(manual: ManualRequest): Operation {
+  const { key } = manual;
+  if (manual.kind === 'check') return { f: 'read', key };
+  const { change } = manual;
   return change.kind === 'set'
     ? { f: 'write', key, data: change.amount }
     : { f: 'update', key, change };
 }
 
-/** A refused operation is tried again after a pause drawn from this range. */
+/** Range of the random backoff before a rejected operation is retried. */
 const BACKOFF_MIN: Micros = 20_000;
 const BACKOFF_MAX: Micros = 60_000;
 
@@ -68,26 +68,26 @@ interface OpenOperation {
   /** Attempts sent so far, and how many of them were definitely refused. */
   attempts: number;
   refused: number;
-  /** When the next attempt leaves; Infinity = never. */
+  /** Time of the next attempt; Infinity means never. */
   againAt: Micros;
 }
 
 const NOTHING_SHOWN: ClientState['shown'] = {};
 
 interface ClientState {
-  /** Operations asked for so far, by hand or by workload: the next ordinal. */
+  /** The next operation ordinal. Counts both manual and workload operations. */
   ordinal: number;
-  /** Workload operations so far, and the instant of the next. */
+  /** Number of workload operations so far. `nextAt` is the time of the next one. */
   arrivals: number;
   nextAt: Micros;
-  /** Jepsen-style: a new number after each unknown outcome. */
+  /** Jepsen-style process number, replaced after each unknown outcome. */
   process: number;
   open: OpenOperation | null;
-  /** Where it is, and the replica it asks: as in its configuration until somebody moves it. */
+  /** The client's current site and coordinator. Changed by a `move` intervention. */
   place: number;
   slot: Slot;
   replica: ReplicaId;
-  /** What it saw last of each key that holds more than a number. Replaced, never mutated. */
+  /** The last content seen for each key with structured data. Replaced, never mutated. */
   shown: Readonly<Record<Key, Content>>;
 }
 
@@ -95,21 +95,25 @@ type Alarm = 'arrival' | 'deadline' | 'retry';
 const ALARMS: readonly Alarm[] = ['arrival', 'deadline', 'retry'];
 const tokenOf = (alarm: Alarm, ordinal: number): number => ordinal * 3 + ALARMS.indexOf(alarm);
 
-/** What an answer shows of a key that holds more than a number: what is left, or what was read. */
+/** The structured content in a reply (the value written or read), or null for a plain number. */
 const contentIn = ({ seen, data, is }: Reply): Content | null => {
   if (is !== undefined) return { data: data ?? null, is };
   return seen?.is === undefined ? null : { data: seen.data, is: seen.is };
 };
 
-export class Clients implements ClientPort {
+export class SimulatedClients implements ClientPort {
   readonly configs: readonly ClientConfig[];
   readonly history: History;
   private readonly states: ClientState[];
-  /** Clients who read back what others write; few scenarios have any. */
+  /** Clients that read back other clients' writes. Usually empty. */
   private readonly followers: readonly ClientId[];
 
-  /** `original` is for `clone`. */
-  constructor(configs: readonly ClientConfig[], history = new History(), original?: Clients) {
+  /** `original` is passed only by `clone`. */
+  constructor(
+    configs: readonly ClientConfig[],
+    history = new History(),
+    original?: SimulatedClients,
+  ) {
     this.configs = configs;
     this.history = history;
     this.followers =
@@ -129,8 +133,8 @@ export class Clients implements ClientPort {
       }));
   }
 
-  clone(): Clients {
-    return new Clients(this.configs, this.history.clone(), this);
+  clone(): SimulatedClients {
+    return new SimulatedClients(this.configs, this.history.clone(), this);
   }
 
   /** The operation a client is waiting for, if any. */
@@ -162,31 +166,37 @@ export class Clients implements ClientPort {
 
   reply(now: Micros, client: ClientId, id: OperationId, reply: Reply, out: ClientOut): void {
     const { open } = this.state(client);
-    // A reply after the deadline, or a second one: the phone's owner was already told "unknown".
+    // Ignore duplicate replies, and late ones whose operation has already ended as "unknown".
     if (open?.id !== id || open.refused === open.attempts) return;
     if (reply.outcome === 'failed') {
       open.refused++;
       if (this.tryAgain(now, client, open, out)) return;
-      // One attempt had no effect; of those without an answer nobody knows.
+      // This attempt failed, but an unanswered attempt may still take effect.
       if (open.refused < open.attempts) return;
     }
     this.close(now, client, open, reply);
-    if (reply.outcome === 'ok' && open.op.f !== 'read') this.tell(now, client, open, out);
+    if (reply.outcome === 'ok' && open.op.f !== 'read')
+      this.notifyFollowers(now, client, open, out);
   }
 
-  /** Sends what was refused again after a pause, if it may and there is time. */
+  /** Schedules a retry after a backoff. Returns false if retries or time have run out. */
   private tryAgain(now: Micros, client: ClientId, open: OpenOperation, out: ClientOut): boolean {
     if (open.attempts > this.config(client).retries) return false;
     const draw = out.draw('backoff', client, open.ordinal * 64 + open.attempts);
-    const againAt = now + between(BACKOFF_MIN, BACKOFF_MAX, draw);
+    const againAt = now + intBetween(BACKOFF_MIN, BACKOFF_MAX, draw);
     if (againAt >= open.deadline) return false;
     open.againAt = againAt;
     out.setAlarm(client, againAt, tokenOf('retry', open.ordinal));
     return true;
   }
 
-  /** Whoever follows this client will read back what it has just written. */
-  private tell(now: Micros, client: ClientId, { ordinal }: OpenOperation, out: ClientOut): void {
+  /** Schedules a read-back of this write by each client that follows the writer. */
+  private notifyFollowers(
+    now: Micros,
+    client: ClientId,
+    { ordinal }: OpenOperation,
+    out: ClientOut,
+  ): void {
     for (const follower of this.followers) {
       const { follows } = this.config(follower);
       if (follows?.client !== client) continue;
@@ -201,8 +211,8 @@ export class Clients implements ClientPort {
   }
 
   /**
-   * A hand act while the client still waits is dropped: a phone asks one thing at a time. It uses up
-   * its ordinal all the same, so that the weather of later operations is equal under every rule.
+   * Invokes a manual request, or drops it if the client is still waiting. A dropped request still uses an ordinal,
+   * so that later operations get the same random draws in every mode.
    */
   act(now: Micros, client: ClientId, act: unknown, out: ClientOut): void {
     const state = this.state(client);
@@ -210,8 +220,8 @@ export class Clients implements ClientPort {
       state.ordinal++;
       return;
     }
-    const hand = act as HandAct;
-    this.invoke(now, client, operationOf(hand), true, out);
+    const manual = act as ManualRequest;
+    this.invoke(now, client, operationOf(manual), true, out);
   }
 
   sentAgain(id: OperationId): void {
@@ -224,14 +234,14 @@ export class Clients implements ClientPort {
     return ordinalOf(id) < ordinal && open?.id !== id;
   }
 
-  /** A roaming phone: its session goes with it, and so does the next attempt of what is open. */
+  /** Moves the client. Its session and the next attempt of its pending operation move too. */
   move(client: ClientId, { slot, replica, place }: Parameters<ClientPort['move']>[1]): void {
     Object.assign(this.state(client), { slot, replica, place });
   }
 
   /**
-   * A check fails, a change may have happened. Simplified: phones learn of it at once, wherever they
-   * are, so that no operation is asked of one protocol and answered by another.
+   * On a mode switch, pending reads fail and pending writes become unknown. Simplification: clients learn this
+   * instantly, so that no operation spans two protocols.
    */
   switched(now: Micros, isThere: (slot: Slot) => boolean): void {
     this.states.forEach(({ open, slot }, client) => {
@@ -241,7 +251,7 @@ export class Clients implements ClientPort {
     });
   }
 
-  /** The replica a client asks now. */
+  /** Slot of the client's current coordinator. */
   slotOf(client: ClientId): Slot {
     return this.state(client).slot;
   }
@@ -317,7 +327,7 @@ export class Clients implements ClientPort {
     if (againAt < open.deadline) out.setAlarm(client, againAt, tokenOf('retry', open.ordinal));
   }
 
-  /** The client stops waiting. What it asked for may have happened, or may yet happen. */
+  /** Ends the pending operation as unknown: it may have taken effect, or may do so later. */
   private giveUp(now: Micros, client: ClientId): void {
     const { open } = this.state(client);
     if (!open) return;

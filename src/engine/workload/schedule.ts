@@ -1,50 +1,54 @@
 /**
- * Open-loop arrivals: operation i of a client has its instant, kind, key and amount drawn from (client, i)
- * alone, whatever happened before, so every rule faces the same customers.
+ * Open-loop arrivals. The time, kind, key and amount of a client's operation i depend only on (client, i), so
+ * every mode gets the same workload.
  */
 import type { ClientId, Key, Micros, Operation } from '../model.ts';
 
-/** The structural twin of a scenario's open-loop workload. */
+/** Structurally identical to `Workload` in the scenario types. */
 export interface OpenLoop {
   readonly gapMin: Micros;
   readonly gapMax: Micros;
   readonly start: Micros;
   readonly end?: Micros;
   readonly keys: readonly Key[];
-  /** Whole-number weight of each key; absent = all alike. */
+  /** Integer weight of each key. Undefined means uniform. */
   readonly weights?: readonly number[];
-  /** Share of checks, 0..1; the rest are payments. */
+  /** Fraction of operations (0..1) that are reads; the rest are payments. */
   readonly readShare: number;
   readonly payMin: number;
   readonly payMax: number;
-  /** Changes set the balance to such an amount, in place of paying from it. */
+  /** If true, writes overwrite the balance with the drawn amount instead of paying from it. */
   readonly blind?: boolean;
-  /** Blind changes write the time in milliseconds. */
+  /** If true, blind writes store the current time in milliseconds. */
   readonly writesTime?: boolean;
-  /** Share of blind changes that remove the balance, 0..1. */
+  /** Fraction of blind writes (0..1) that delete the balance. */
   readonly removeShare?: number;
-  /** What a change does with the amount; absent = pay it. */
+  /** Whether a write subtracts (`pay`, the default) or adds the amount. */
   readonly change?: 'pay' | 'add';
-  /** Changes pay one of them, by the act `pay-to`. */
+  /** If set, each write is a `pay-to` action to one of these accounts. */
   readonly payees?: readonly Key[];
-  /** In that time gaps pass so many times as fast. */
+  /** Multiplies the request rate by `times` between `start` and `end`. */
   readonly rush?: { readonly start: Micros; readonly end: Micros; readonly times: number };
 }
 
-/** A stateless draw in [0, 1). */
+/** A stateless random number in [0, 1), determined by its arguments. */
 export type Draw = (purpose: string, client: ClientId, ordinal: number) => number;
 
-/** A whole number in [min, max] from one draw. */
-export function between(min: number, max: number, draw: number): number {
+/** Maps a random number in [0, 1) to an integer in [min, max]. */
+export function intBetween(min: number, max: number, draw: number): number {
   return min + Math.floor(draw * (max - min + 1));
 }
 
-/** The instant of the first operation: within one greatest gap of the start, so that phones differ. */
+/** Time of the first operation: random within `gapMax` of the start, to stagger clients. */
 export function firstArrival(workload: OpenLoop, client: ClientId, draw: Draw): Micros {
-  return after(workload, workload.start, between(0, workload.gapMax, draw('arrival', client, 0)));
+  return after(
+    workload,
+    workload.start,
+    intBetween(0, workload.gapMax, draw('arrival', client, 0)),
+  );
 }
 
-/** The instant of operation `i + 1`, given that of operation `i` (a sum of draws of (client, i) only). */
+/** Time of operation `i + 1`, given the time `at` of operation `i`. Depends only on (client, i). */
 export function nextArrival(
   workload: OpenLoop,
   client: ClientId,
@@ -52,13 +56,17 @@ export function nextArrival(
   at: Micros,
   draw: Draw,
 ): Micros {
-  return after(workload, at, between(workload.gapMin, workload.gapMax, draw('gap', client, i + 1)));
+  return after(
+    workload,
+    at,
+    intBetween(workload.gapMin, workload.gapMax, draw('gap', client, i + 1)),
+  );
 }
 
 const after = ({ rush }: OpenLoop, at: Micros, gap: Micros): Micros =>
   rush ? rushed(rush, at, gap) : at + gap;
 
-/** When a gap that begins at `at` is over; what is left of it at the edges of the rush passes at the new pace. */
+/** End time of a gap that starts at `at`. The part inside the rush passes `times` times as fast. */
 function rushed(
   { start, end, times }: NonNullable<OpenLoop['rush']>,
   at: Micros,
@@ -72,14 +80,14 @@ function rushed(
   return end + left - within * times;
 }
 
-/** Position of the key that a draw in [0, 1) stands for. Whole numbers only: exact everywhere. */
+/** Maps a random number in [0, 1) to a key index. Integer weights keep this exact on every platform. */
 function pick({ keys, weights }: OpenLoop, draw: number): number {
-  if (weights === undefined) return between(0, keys.length - 1, draw);
+  if (weights === undefined) return intBetween(0, keys.length - 1, draw);
   let sums = summed.get(weights);
   let total = 0;
   if (!sums) summed.set(weights, (sums = weights.map((weight) => (total += weight))));
   const drawn = Math.floor(draw * sums[sums.length - 1]!);
-  // The first sum beyond what was drawn; the last one always is.
+  // Binary search for the first prefix sum above `drawn`. The last sum always qualifies.
   let low = 0;
   for (let high = sums.length - 1; low < high;) {
     const middle = (low + high) >> 1;
@@ -89,14 +97,14 @@ function pick({ keys, weights }: OpenLoop, draw: number): number {
   return low;
 }
 
-/** By list of weights, their running sums. */
+/** Cache of prefix sums, per weight list. */
 const summed = new WeakMap<readonly number[], readonly number[]>();
 
-/** By list of keys, those asked for so far. The history keeps every operation, and most are equal to an earlier one. */
+/** Interned operations, per key list. Saves memory: the history keeps every operation, and most repeat. */
 const plain = new WeakMap<readonly Key[], Map<number, Operation>>();
 const MOST_SHARED = 10_000;
 
-/** A read (`amount` null) or a payment of the key at `position`. */
+/** A read (if `amount` is null) or a payment on the key at `position`. */
 function plainOperation(keys: readonly Key[], position: number, amount: number | null): Operation {
   let known = plain.get(keys);
   if (!known) plain.set(keys, (known = new Map()));
@@ -109,7 +117,6 @@ function plainOperation(keys: readonly Key[], position: number, amount: number |
   return op;
 }
 
-/** What operation `i` of a client asks for. */
 export function drawOperation(
   workload: OpenLoop,
   client: ClientId,
@@ -122,14 +129,15 @@ export function drawOperation(
   const key = keys[position];
   if (key === undefined) throw new Error(`client ${client} has a workload without keys`);
   if (draw('kind', client, i) < workload.readShare) return plainOperation(keys, position, null);
-  const amount = between(workload.payMin, workload.payMax, draw('amount', client, i));
+  const amount = intBetween(workload.payMin, workload.payMax, draw('amount', client, i));
   if (workload.blind) {
     const removes = draw('remove', client, i) < (workload.removeShare ?? 0);
     const data = workload.writesTime ? Math.floor(now / 1000) : amount;
     return { f: 'write', key, data: removes ? null : data };
   }
   if (workload.payees) {
-    const to = workload.payees[between(0, workload.payees.length - 1, draw('payee', client, i))]!;
+    const to =
+      workload.payees[intBetween(0, workload.payees.length - 1, draw('payee', client, i))]!;
     return { f: 'update', key, change: { kind: 'act', name: 'pay-to', fields: { to, amount } } };
   }
   if (workload.change === 'add') return { f: 'update', key, change: { kind: 'add', amount } };

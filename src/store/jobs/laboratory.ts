@@ -1,47 +1,54 @@
-/**
- * Published experiments, done again beside the page: one at a time, and what each has come to is kept for
- * as long as the page is open.
- */
+/** Reproduces published experiments in a worker, one at a time. Results last until the page closes. */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
-import { EXPERIMENTS, fitOf, ownExperiment } from '../../engine/index.ts';
-import type { Experiment, Fit, Measured, OwnSystem } from '../../engine/index.ts';
-import { openTrial } from '../../worker/trial/client.ts';
-import type { OpenTrial } from '../../worker/trial/client.ts';
+import { EXPERIMENTS, fitOf, customExperiment } from '../../engine/index.ts';
+import type {
+  Experiment,
+  ExperimentFit,
+  Measured,
+  CustomQuorumSystem,
+} from '../../engine/index.ts';
+import { openTrial } from '../../worker/batch/client.ts';
+import type { OpenTrial } from '../../worker/batch/client.ts';
 import type { App } from '../state/app.ts';
 
-export { EXPERIMENTS, MOST_COPIES, READ_AFTER, ownExperiment } from '../../engine/index.ts';
+export {
+  EXPERIMENTS,
+  MAX_CUSTOM_REPLICAS,
+  READ_AFTER,
+  customExperiment,
+} from '../../engine/index.ts';
 export type {
   Experiment,
   Measured,
-  OwnSystem,
+  CustomQuorumSystem,
   Published,
-  Row,
+  ExperimentRow,
   Subject,
 } from '../../engine/index.ts';
 
-/** What somebody's own system is called among the experiments. */
-export const OWN = 'own';
+/** Experiment id of the user's own system. */
+export const CUSTOM_EXPERIMENT = 'own';
 
-export interface Progress {
+export interface ExperimentProgress {
   readonly runs: number;
   readonly of: number;
   readonly measured: readonly Measured[];
 }
 
 export interface Measuring {
-  /** The experiment whose runs are being made; null: none. */
+  /** Id of the running experiment, or null. */
   readonly now: string | null;
-  /** By experiment: what its runs came to, so far or in all. */
-  readonly done: Readonly<Record<string, Progress>>;
-  /** There is nobody to make runs. */
+  /** Partial or final results, by experiment id. */
+  readonly done: Readonly<Record<string, ExperimentProgress>>;
+  /** True if the worker crashed or could not start. */
   readonly broke: boolean;
 }
 
 export interface Laboratory {
   readonly store: StoreApi<Measuring>;
-  /** From its first run on, whatever is known of it. */
-  readonly measure: (experiment: string | OwnSystem) => void;
+  /** Runs the experiment from the start, discarding earlier results. */
+  readonly measure: (experiment: string | CustomQuorumSystem) => void;
   readonly stop: () => void;
 }
 
@@ -53,18 +60,18 @@ export function createLaboratory(open: OpenTrial): Laboratory {
     close = null;
     store.setState({ now: null });
   };
-  const measure = (experiment: string | OwnSystem): void => {
+  const measure = (experiment: string | CustomQuorumSystem): void => {
     stop();
     const known = EXPERIMENTS.find(({ id }) => id === experiment);
-    const id = known?.id ?? OWN;
-    const of = (typeof experiment === 'string' ? known : ownExperiment(experiment))?.runs ?? 0;
-    const tell = (progress: Omit<Progress, 'of'>): void =>
+    const id = known?.id ?? CUSTOM_EXPERIMENT;
+    const of = (typeof experiment === 'string' ? known : customExperiment(experiment))?.runs ?? 0;
+    const report = (progress: Omit<ExperimentProgress, 'of'>): void =>
       store.setState(({ done }) => ({ done: { ...done, [id]: { of, ...progress } } }));
     const died = (): void => {
       stop();
       store.setState({ broke: true });
     };
-    tell({ runs: 0, measured: [] });
+    report({ runs: 0, measured: [] });
     store.setState({ now: id, broke: false });
     let wanted = true;
     try {
@@ -73,7 +80,7 @@ export function createLaboratory(open: OpenTrial): Laboratory {
         (message) => {
           if (!wanted || message.kind !== 'measured') return;
           const { runs, measured, over } = message;
-          tell({ runs, measured });
+          report({ runs, measured });
           if (over) stop();
         },
         died,
@@ -83,26 +90,26 @@ export function createLaboratory(open: OpenTrial): Laboratory {
         end();
       };
     } catch {
-      // There are no workers here.
+      // Workers are unavailable.
       died();
     }
   };
   return { store, measure, stop };
 }
 
-/** Of its printed numbers: how many `n` are ours, too, and of how many its runs cannot tell yet. */
+/** Of the `of` published figures, `n` match the measurements and `open` are still undecided. */
 export function fitting(
   { published }: Experiment,
-  { measured }: Progress,
+  { measured }: ExperimentProgress,
 ): { readonly n: number; readonly of: number; readonly open: number } {
   const found = published.map((row, i) => (measured[i] ? fitOf(row, measured[i]) : 'open'));
-  const count = (wanted: Fit): number => found.filter((one) => one === wanted).length;
+  const count = (wanted: ExperimentFit): number => found.filter((one) => one === wanted).length;
   return { n: count('fits'), of: published.length, open: count('open') };
 }
 
 const laboratories = new WeakMap<App, Laboratory>();
 
-/** The application's one laboratory. */
+/** The app's single laboratory, created on first use. */
 export function laboratoryOf(app: App, open = openTrial): Laboratory {
   let laboratory = laboratories.get(app);
   if (!laboratory) laboratories.set(app, (laboratory = createLaboratory(open)));

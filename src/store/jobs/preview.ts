@@ -1,39 +1,40 @@
 /**
- * A run that is looked at and no more: part of a scenario by itself, over and over, a few times a second. Nothing
- * of it is kept, and it ends when nobody looks.
+ * A read-only preview that loops part of a scenario at a few frames per second. It saves nothing and stops when
+ * closed.
  */
 import type { Micros } from '../../engine/index.ts';
 import { runOf } from '../../engine/internal.ts';
 import type { SystemRecord } from '../../engine/internal.ts';
 import { EngineClient } from '../../worker/run/client.ts';
-import { openWorker } from '../../worker/run/line.ts';
-import type { OpenLine } from '../../worker/run/line.ts';
+import { openWorker } from '../../worker/run/channel.ts';
+import type { OpenChannel } from '../../worker/run/channel.ts';
 import type { Frame } from '../../worker/run/frame.ts';
-import type { Slice } from '../../worker/run/slice-types.ts';
+import type { RunSummary } from '../../worker/run/slice-types.ts';
 import { OPENING_SEED } from '../run/first-run.ts';
 
-export type Previewed = Pick<Slice, 'cuts' | 'groups' | 'flows'> & Pick<Frame, 'time' | 'replicas'>;
+export type Previewed = Pick<RunSummary, 'cuts' | 'groups' | 'flows'> &
+  Pick<Frame, 'time' | 'replicas'>;
 
-/** Between two pictures, on screen. */
+/** Real time between preview frames. */
 const EVERY_MS = 250;
 const PACE = 2;
-/** So much of the run is shown, from a while before its first fault on. */
+/** The preview starts `BEFORE` the first fault and loops after `LASTS`. */
 const BEFORE: Micros = 4_000_000;
 const LASTS: Micros = 16_000_000;
 
-/** `still`: one moment of it, after the fault. Returns what ends it. */
+/** Starts a preview and returns a function that stops it. `still` shows one frame after the fault. */
 export function preview(
   system: SystemRecord,
   still: boolean,
   show: (now: Previewed) => void,
-  openLine: OpenLine = openWorker,
+  openLine: OpenChannel = openWorker,
 ): () => void {
   const run = runOf(system, system.preview ?? {}, OPENING_SEED);
   const broken = typeof run.scenario === 'string' ? undefined : run.scenario.timeline[0]?.at;
   const from = Math.max(0, (broken ?? 0) - BEFORE);
   const until = from + LASTS;
   let time = still ? from + LASTS / 2 : from;
-  let slice: Slice | null = null;
+  let slice: RunSummary | null = null;
   let timer: ReturnType<typeof setInterval> | undefined;
   const end = (): void => {
     clearInterval(timer);
@@ -56,7 +57,7 @@ export function preview(
     onReached: nothing,
     onFound: nothing,
     onReplaced: nothing,
-    // Its places and cables stay: it is a picture.
+    // On failure just stop: the sites and links remain as a static picture.
     onRunFailed: end,
     onTrouble: end,
   });

@@ -1,15 +1,15 @@
-/** The run on screen, up to the moment on screen, as a file of what its clients saw. */
+/** Exports the current run's client history, up to the playhead, as a file. */
 import type { OperationRecord } from '../../engine/index.ts';
-import { openJudge } from '../../worker/judge/client.ts';
-import type { JudgeLine, OpenJudge } from '../../worker/judge/client.ts';
-import type { WrittenFormat } from '../../worker/judge/messages.ts';
-import { newsOf } from '../../worker/run/slice-news.ts';
+import { openJudge } from '../../worker/check/client.ts';
+import type { CheckerChannel, OpenJudge } from '../../worker/check/client.ts';
+import type { WrittenFormat } from '../../worker/check/messages.ts';
+import { listDelta } from '../../worker/run/slice-delta.ts';
 import type { App } from '../state/app.ts';
-import { Seat } from './judge-seat.ts';
+import { CheckerSlot } from './checker-slot.ts';
 
-export type { WrittenFormat } from '../../worker/judge/messages.ts';
+export type { WrittenFormat } from '../../worker/check/messages.ts';
 
-/** Operations handed over in one task of the page: few enough that no frame waits for them. */
+/** Operations posted per main-thread task; few enough not to delay a frame. */
 const AT_ONCE = 1000;
 
 const nextTask = (): Promise<void> =>
@@ -17,38 +17,38 @@ const nextTask = (): Promise<void> =>
     setTimeout(resolve);
   });
 
-/** Tells a judge what is new since `before`, piece by piece. */
-export async function tellOperations(
-  ask: JudgeLine['ask'],
+/** Sends the checker worker the operations that changed since `before`, in batches. */
+export async function sendOperations(
+  ask: CheckerChannel['ask'],
   before: readonly OperationRecord[],
   now: readonly OperationRecord[],
 ): Promise<void> {
-  const { length, changed } = newsOf(before, now);
+  const { length, changed } = listDelta(before, now);
   for (let at = 0; at === 0 || at < changed.length; at += AT_ONCE) {
     if (at > 0) await nextTask();
     ask({ kind: 'operations', news: { length, changed: changed.slice(at, at + AT_ONCE) } });
   }
 }
 
-/** Rejects when there is no judge to write it. */
+/** Rejects if the checker worker fails or cannot start. */
 export async function runFile(
   app: App,
   format: WrittenFormat,
   open: OpenJudge = openJudge,
 ): Promise<File> {
   const { scenario, run, slice } = app.store.getState();
-  const seat = new Seat(open);
+  const slot = new CheckerSlot(open);
   const written = await new Promise<Blob>((resolve, reject) => {
-    const ask = seat.take(
+    const ask = slot.take(
       (message) => {
         if (message.kind === 'written') resolve(message.text);
       },
       () => reject(new Error('no judge')),
     );
-    void tellOperations(ask, [], slice.operations).then(() =>
+    void sendOperations(ask, [], slice.operations).then(() =>
       ask({ kind: 'write', scenario, run, format }),
     );
   });
-  seat.leave();
+  slot.leave();
   return new File([written], `${scenario.name}-seed-${run.seed}.${format}`);
 }

@@ -1,8 +1,8 @@
 /** Measures a list of runs in the batch worker. It can be stopped, and goes on with the runs that are left. */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
-import { openTrial } from '../../worker/trial/client.ts';
-import type { Sample, Sampled } from '../../worker/trial/messages.ts';
+import { openTrial } from '../../worker/batch/client.ts';
+import type { Sample, Sampled } from '../../worker/batch/messages.ts';
 
 export type { Sample, Sampled };
 

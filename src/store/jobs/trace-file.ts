@@ -1,20 +1,23 @@
-/** The run on screen as a file for tools that draw messages and time. */
+/** Exports the current run as a trace file for visualization tools. */
 import type { Micros } from '../../engine/index.ts';
-import { openWeaver } from '../../worker/weave/client.ts';
-import type { OpenWeaver, WeaverLine } from '../../worker/weave/client.ts';
-import type { TraceFormat, TraceNames } from '../../worker/weave/messages.ts';
+import { openDiagramWorker } from '../../worker/space-time/client.ts';
+import type { OpenDiagramWorker, DiagramChannel } from '../../worker/space-time/client.ts';
+import type { TraceFormat, TraceNames } from '../../worker/space-time/messages.ts';
 import type { App } from '../state/app.ts';
 
-/** Up to the moment on screen; for ShiViz only since `from`. `names`: what readers call clients and hosts, by id. Rejects when the run cannot be played again. */
+/**
+ * Exports up to the playhead; ShiViz logs start at `from`. `names` maps client and host ids to display names.
+ * Rejects if the run cannot be replayed.
+ */
 export async function traceFile(
   app: App,
   format: TraceFormat,
   from: Micros,
   names: TraceNames,
-  open: OpenWeaver = openWeaver,
+  open: OpenDiagramWorker = openDiagramWorker,
 ): Promise<File> {
   const { scenario, run, playhead } = app.store.getState();
-  let line: WeaverLine | null = null;
+  let line: DiagramChannel | null = null;
   try {
     const text = await new Promise<Blob>((resolve, reject) => {
       line = open(
@@ -29,6 +32,6 @@ export async function traceFile(
     });
     return new File([text], `${scenario.name}-seed-${run.seed}.trace.${format}`);
   } finally {
-    (line as WeaverLine | null)?.close();
+    (line as DiagramChannel | null)?.close();
   }
 }

@@ -1,12 +1,12 @@
-/** What the screen needs of the form of lessons; nothing of it simulates. */
+/** Re-exports the engine's lesson helpers for the UI. None of them runs a simulation. */
 import { resolveScenario } from '../../engine/index.ts';
 import type { Run, Scenario } from '../../engine/index.ts';
 
 export {
   LESSON_LIMITS,
-  READINGS,
+  LESSON_READINGS,
   allMet,
-  cellsOf,
+  settingCombinations,
   isMet,
   isNamed,
   isSound,
@@ -15,7 +15,7 @@ export {
   scenesOf,
 } from '../../engine/index.ts';
 
-/** The scenario of a lesson's run, which has been judged before. */
+/** Resolves the scenario of an already validated lesson run. Throws if it is invalid. */
 export function scenarioOf(run: Run): Scenario {
   const scenario = resolveScenario(run);
   if (!scenario.ok) throw new Error(`${scenario.problem.path}: ${scenario.problem.kind}`);

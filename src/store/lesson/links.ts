@@ -1,20 +1,23 @@
-/** Lessons as links and files. */
+/** Converts lessons to share links and reads them from files. */
 import { parseLesson, scenesOf } from '../../engine/index.ts';
 import type { Lesson, Parsed } from '../../engine/index.ts';
-import { readJson } from '../../files/json.ts';
+import { readJson } from '../../scenario-io/json.ts';
 import { encodeLink } from '../../share/link.ts';
-import { placeOf } from './player.ts';
+import { lessonPlaceOf } from './player.ts';
 import type { Attempt } from './progress.ts';
 import type { Stop } from './talks.ts';
 
-/** The bare fragment of a step, or of a try at its exercise; '' when it is too large for a link. */
+/** Link fragment for a step, or for an attempt at its exercise; '' if too large for a link. */
 export function fragmentOf({ lesson, step }: Stop, tried: Attempt['solution'] = null): string {
   const { run, from } = scenesOf(lesson)[step]!;
-  const link = encodeLink({ ...(tried ?? { run, playhead: from }), lesson: placeOf(lesson, step) });
+  const link = encodeLink({
+    ...(tried ?? { run, playhead: from }),
+    lesson: lessonPlaceOf(lesson, step),
+  });
   return link.ok ? link.value : '';
 }
 
-/** The text of a lesson's file; comments and trailing commas are allowed, as in scenario files. */
+/** Parses a lesson file. Comments and trailing commas are allowed, as in scenario files. */
 export function readLessonText(text: string): Parsed<Lesson> {
   const json = readJson(text);
   return json.ok ? parseLesson(json.value.value) : json;

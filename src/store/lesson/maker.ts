@@ -1,10 +1,13 @@
-/** From a run and what a teacher wrote under its acts to a lesson. Options are what other runs would give. */
+/**
+ * Builds a lesson from a run and the teacher's notes on its interventions. Answer options come from variants of
+ * the run.
+ */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import {
   MODES,
   OUTCOMES,
-  READINGS,
+  LESSON_READINGS,
   allMet,
   isMet,
   parseLesson,
@@ -19,44 +22,44 @@ import type {
   Micros,
   Parsed,
   ReadingValue,
-  Readings,
+  LessonReadings,
   Run,
-  Sitting,
+  RunMoment,
 } from '../../engine/index.ts';
-import type { OpenExaminer } from '../../worker/trial/client.ts';
-import { lookedAt } from '../run/looked.ts';
+import type { OpenExaminer } from '../../worker/batch/client.ts';
+import { focusOf } from '../run/focus.ts';
 import { RUN_END } from '../run/pacing.ts';
 import { switched } from '../run/tuning.ts';
 import type { App } from '../state/app.ts';
 import type { Language, State } from '../state/state.ts';
-import { keepDraft, keptDraft, nameOf } from './kept.ts';
+import { saveLessonDraft, loadLessonDraft, lessonDraftKey } from './draft-storage.ts';
 import { readingsOf } from './questions.ts';
 
-/** The run that a lesson is made of, as it stood. */
-export type Material = Pick<State, 'run' | 'scenario' | 'playhead'>;
+/** A snapshot of the run that a lesson is built from. */
+export type LessonSourceRun = Pick<State, 'run' | 'scenario' | 'playhead'>;
 
-/** Acts of one moment. */
-export interface Hand {
+/** Interventions that share a timestamp. */
+export interface InterventionGroup {
   readonly at: Micros;
   readonly acts: readonly Intervention[];
 }
 
-export interface Offered {
+export interface PredictionOption {
   readonly id: string;
   readonly condition: Condition;
   readonly isRight: boolean;
 }
 
-export interface Made {
+export interface MadeLesson {
   readonly lesson: Parsed<Lesson>;
-  /** By the moments of the hands that are asked about. */
-  readonly options: Readonly<Record<Micros, readonly Offered[]>>;
-  /** The task's readings in the teacher's own run. */
-  readonly now: Readings;
+  /** Answer options, keyed by the time of the intervention that the question is about. */
+  readonly options: Readonly<Record<Micros, readonly PredictionOption[]>>;
+  /** Values of the task's metrics in the teacher's own run. */
+  readonly now: LessonReadings;
   readonly task: 'sound' | 'unsolved' | 'solvedAtStart' | 'nothing';
 }
 
-export const GOALS = 3;
+export const LESSON_GOALS_MAX = 3;
 const OPTIONS = 3;
 const OF_RUN = [
   'contradictions',
@@ -67,41 +70,41 @@ const OF_RUN = [
   'deciding',
   'write.p50Ms',
 ];
-/** A phone's deadline has passed by then. */
+/** Minimum play time after a request; longer than a phone's deadline. */
 export const SHORTEST_END: Micros = 1_200_000;
-/** Time in which nobody acted is played for so long, and the rest of it skipped. */
+/** Maximum idle time played after an intervention. The rest is skipped. */
 const LONGEST_WAIT: Micros = 4_000_000;
 
 const EMPTY: LessonDraft = { title: '', acts: {}, task: null, closing: '' };
 const drafts = new WeakMap<App, { readonly of: string; readonly draft: StoreApi<LessonDraft> }>();
 
-/** What was written for a run stays: the teacher may go back to the map and act again, or reload. */
-export function draftOf(app: App, run: Run): StoreApi<LessonDraft> {
+/** The lesson draft for a run. It survives further interventions and page reloads. */
+export function lessonDraftOf(app: App, run: Run): StoreApi<LessonDraft> {
   const known = drafts.get(app);
-  if (known?.of === nameOf(run)) return known.draft;
+  if (known?.of === lessonDraftKey(run)) return known.draft;
   const { storage } = app;
-  const draft = createStore<LessonDraft>(() => keptDraft(storage, run) ?? EMPTY);
-  draft.subscribe((written) => keepDraft(storage, run, written));
-  drafts.set(app, { of: nameOf(run), draft });
+  const draft = createStore<LessonDraft>(() => loadLessonDraft(storage, run) ?? EMPTY);
+  draft.subscribe((written) => saveLessonDraft(storage, run, written));
+  drafts.set(app, { of: lessonDraftKey(run), draft });
   return draft;
 }
 
-export const handsOf = ({ interventions }: Run): readonly Hand[] =>
+export const interventionGroups = ({ interventions }: Run): readonly InterventionGroup[] =>
   [...new Set(interventions.map(({ at }) => at))].map((at) => ({
     at,
     acts: interventions.filter((act) => act.at === at),
   }));
 
-/** What can be asked about; first the phones that are used from the moment `from` on. */
-export function subjectsOf({ run, scenario }: Material, from: Micros): readonly string[] {
+/** Metrics that a question can ask about, starting with the phones used at or after `from`. */
+export function subjectsOf({ run, scenario }: LessonSourceRun, from: Micros): readonly string[] {
   const asked = run.interventions.flatMap((act) =>
     act.kind === 'invoke' && act.at >= from
       ? [`${act.client}.${act.act.kind === 'check' ? 'sees' : 'says'}`]
       : [],
   );
-  const { service, settings, kept } = lookedAt(scenario);
+  const { service, settings, kept: valueKind } = focusOf(scenario);
   const ofPhones =
-    kept === 'rupees' ? ['says', 'sees', 'told', 'taken', 'waitedMs'] : ['says', 'sees'];
+    valueKind === 'rupees' ? ['says', 'sees', 'told', 'taken', 'waitedMs'] : ['says', 'sees'];
   const phones = scenario.clients.filter((one) => one.service === service && one.key !== undefined);
   return [
     ...new Set([
@@ -113,17 +116,17 @@ export function subjectsOf({ run, scenario }: Material, from: Micros): readonly 
   ];
 }
 
-/** All that a reading can come to; null: it is a number. */
+/** All possible values of a metric, or null if it is numeric. */
 export function choicesOf(name: string): readonly ReadingValue[] | null {
-  const { unit } = READINGS[readingOf(name)!.kind];
+  const { unit } = LESSON_READINGS[readingOf(name)!.kind];
   if (unit === 'outcome') return OUTCOMES;
   return unit === 'truth' ? [true, false] : null;
 }
 
-/** The run, then the same hands under the other rules, and with each named cut in the place of its own. */
-function variantsOf({ run, scenario }: Material): readonly Run[] {
-  const isSwitchable = lookedAt(scenario).settings.switchable === true;
-  const rules = isSwitchable
+/** The run, followed by variants in each mode and with each named cut in place of its first cut. */
+function variantsOf({ run, scenario }: LessonSourceRun): readonly Run[] {
+  const isSwitchable = focusOf(scenario).settings.switchable === true;
+  const modeRuns = isSwitchable
     ? MODES.map((mode) => switched(run, mode, [], scenario.shown).run)
     : [];
   const first = run.interventions.find(({ kind }) => kind === 'cut');
@@ -133,11 +136,11 @@ function variantsOf({ run, scenario }: Material): readonly Run[] {
       act === first ? ({ kind: 'cut', at: act.at, fibres } as const) : act,
     ),
   }));
-  return [run, ...rules, ...cuts];
+  return [run, ...modeRuns, ...cuts];
 }
 
-/** Exactly one of them holds of `values[0]`; their order does not tell which. */
-function optionsOf(reading: string, values: readonly ReadingValue[]): readonly Offered[] {
+/** Answer options, of which exactly one holds for `values[0]`. Sorted so that order gives no hint. */
+function optionsOf(reading: string, values: readonly ReadingValue[]): readonly PredictionOption[] {
   const [own = null] = values;
   const known = [...new Set([...values, ...(choicesOf(reading) ?? [])])].slice(0, OPTIONS);
   const sorted = known.toSorted((a, b) =>
@@ -145,7 +148,7 @@ function optionsOf(reading: string, values: readonly ReadingValue[]): readonly O
   );
   const conditions = sorted.map((value): Condition => [reading, 'is', value]);
   if (known.length === 1) {
-    // No other run comes out otherwise: then less, or more.
+    // All variants give the same value, so offer "less" and "more" as the wrong answers.
     if (typeof own === 'number' && own > 0) conditions.unshift([reading, '<=', own - 1]);
     conditions.push([reading, '>=', typeof own === 'number' ? own + 1 : 0]);
   }
@@ -159,64 +162,69 @@ function optionsOf(reading: string, values: readonly ReadingValue[]): readonly O
 interface Stretch {
   readonly from: Micros;
   readonly until: Micros;
-  readonly hands: readonly Hand[];
+  readonly hands: readonly InterventionGroup[];
 }
 
-/** A hand with a sentence or a question begins a step; the others play with it. */
-function stretchesOf({ run }: Material, { acts }: LessonDraft): readonly Stretch[] {
-  const hands = handsOf(run);
-  const firsts = hands.filter(
+/** Splits the run into steps. An intervention with text or a question starts one; others join the previous. */
+function stretchesOf({ run }: LessonSourceRun, { acts }: LessonDraft): readonly Stretch[] {
+  const groups = interventionGroups(run);
+  const firsts = groups.filter(
     ({ at }, index) => index === 0 || acts[at]?.say.trim() || acts[at]?.bet,
   );
   return firsts.map(({ at }, index) => {
     const next = firsts[index + 1]?.at ?? RUN_END + 1;
-    const own = hands.filter((hand) => hand.at >= at && hand.at < next);
+    const own = groups.filter((group) => group.at >= at && group.at < next);
     const last = own.at(-1)!;
     const wait = last.acts.every(({ kind }) => kind === 'invoke') ? SHORTEST_END : LONGEST_WAIT;
     return { from: at - 1, until: Math.min(next - 1, last.at + wait), hands: own };
   });
 }
 
-const measured = new WeakMap<Material, Map<string, Promise<readonly Readings[]>>>();
+const measured = new WeakMap<LessonSourceRun, Map<string, Promise<readonly LessonReadings[]>>>();
 
-/** Typing changes no run: each reading is measured once. */
-function read(open: OpenExaminer, material: Material, name: string, sittings: readonly Sitting[]) {
-  const known = measured.get(material) ?? new Map<string, Promise<readonly Readings[]>>();
+/** Measures a metric, with caching: editing the text does not change the runs. */
+function read(
+  open: OpenExaminer,
+  material: LessonSourceRun,
+  name: string,
+  sittings: readonly RunMoment[],
+) {
+  const known = measured.get(material) ?? new Map<string, Promise<readonly LessonReadings[]>>();
   const key = [name, ...sittings.map(({ until }) => until)].join();
   const readings = known.get(key) ?? readingsOf(open, [name], sittings);
   measured.set(material, known.set(key, readings));
   return readings;
 }
 
-/** Rejects when the runs cannot be made. */
+/** Rejects if the runs cannot be simulated. */
 export async function makeLesson(
   open: OpenExaminer,
-  material: Material,
+  material: LessonSourceRun,
   draft: LessonDraft,
   language: Language,
-): Promise<Made> {
+): Promise<MadeLesson> {
   const { run, scenario, playhead } = material;
-  const { service, key } = lookedAt(scenario);
+  const { service, key } = focusOf(scenario);
   const shown = { service, key };
   const words: Record<string, string> = {};
-  /** The field, if anything was written for it. */
-  const said = (field: string, text = '', name = `t${Object.keys(words).length}`) => {
+  /** Registers non-empty text in `words` and returns the field that refers to it. */
+  const textField = (field: string, text = '', name = `t${Object.keys(words).length}`) => {
     if (text.trim() === '') return {};
     words[name] = text.trim();
     return { [field]: name };
   };
-  said('title', draft.title, 'title');
+  textField('title', draft.title, 'title');
   const stretches = stretchesOf(material, draft);
   const starts = stretches[0]!.from;
-  const options: Record<Micros, readonly Offered[]> = {};
+  const options: Record<Micros, readonly PredictionOption[]> = {};
   const steps: LessonStep[] = [];
-  for (const { from, until, hands } of stretches) {
+  for (const { from, until, hands: groups } of stretches) {
     const { say, bet } = draft.acts[from + 1] ?? {};
-    const acts = hands
-      .flatMap((hand) => hand.acts)
+    const acts = groups
+      .flatMap((group) => group.acts)
       .map(({ at, ...act }) => ({ after: at - from - 1, ...act }));
     const step = {
-      ...said('say', say),
+      ...textField('say', say),
       starts: from,
       gate: 'hand',
       acts,
@@ -233,9 +241,9 @@ export async function makeLesson(
     const offered = (options[from + 1] = optionsOf(bet.reading, values));
     const all = offered.map(({ id, condition, isRight }) => ({
       if: [condition],
-      ...said(isRight ? 'why' : 'reply', bet.replies[id]),
+      ...textField(isRight ? 'why' : 'reply', bet.replies[id]),
     }));
-    steps.push({ ...step, bet: { ...said('ask', bet.ask), options: all } });
+    steps.push({ ...step, bet: { ...textField('ask', bet.ask), options: all } });
   }
   const ends = [
     { run, until: playhead + 1, shown },
@@ -243,7 +251,7 @@ export async function makeLesson(
   ];
   const goals = draft.task?.goals ?? [];
   const both = await Promise.all(goals.map(({ reading }) => read(open, material, reading, ends)));
-  const [now, atStart] = [0, 1].map((end): Readings =>
+  const [now, atStart] = [0, 1].map((end): LessonReadings =>
     Object.assign({}, ...both.map((one) => one[end])),
   );
   const goal = goals.map(({ reading, is, to = now![reading] ?? null }): Condition => [
@@ -251,8 +259,9 @@ export async function makeLesson(
     is,
     to,
   ]);
-  if (draft.task) steps.push({ ...said('say', draft.task.say), again: true, exercise: { goal } });
-  if (draft.closing.trim() !== '') steps.push(said('say', draft.closing));
+  if (draft.task)
+    steps.push({ ...textField('say', draft.task.say), again: true, exercise: { goal } });
+  if (draft.closing.trim() !== '') steps.push(textField('say', draft.closing));
   const { interventions: _, engineRevision: __, ...written } = run;
   const [first, ...others] = steps;
   const lesson = parseLesson({

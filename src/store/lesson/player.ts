@@ -1,19 +1,19 @@
 /**
- * Plays a lesson on the page's own run: puts each step's run on screen, lets time go to the step's end, and has
- * a worker mark it. Which lesson and step are open is part of the application's state, and so of its address.
+ * Plays a lesson in the main run: loads each step's run, plays to the step's end and has a worker grade it. The
+ * open lesson and step are part of the app state, and so of the URL.
  */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import { isSameRun, isAlike, isSound, parseLesson, scenesOf } from '../../engine/index.ts';
-import type { Lesson, LessonStep, Parsed, Run, Scene, World } from '../../engine/index.ts';
-import { openExaminer } from '../../worker/trial/client.ts';
-import type { OpenExaminer } from '../../worker/trial/client.ts';
+import type { Lesson, LessonStep, Parsed, Run, Scene, ProofWorld } from '../../engine/index.ts';
+import { openExaminer } from '../../worker/batch/client.ts';
+import type { OpenExaminer } from '../../worker/batch/client.ts';
 import { OPENING_SCENARIO } from '../run/first-run.ts';
 import type { App } from '../state/app.ts';
 import type { LessonPlace, State } from '../state/state.ts';
 import { Finished } from './finished.ts';
 import { CLOSED, UNTRIED, isSpaceTried, stepOf } from './progress.ts';
-import type { Progress, Unplayable } from './progress.ts';
+import type { LessonProgress, Unplayable } from './progress.ts';
 import { inquire } from './questions.ts';
 import { referee } from './referee.ts';
 import { NUMBERED, builtInLesson, closingPanel, stopsOf } from './talks.ts';
@@ -27,49 +27,52 @@ function lessonAt({ of }: LessonPlace): Parsed<Lesson> {
   return value ? { ok: true, value } : { ok: false, problem };
 }
 
-export const placeOf = (lesson: Lesson, step: number, talk = 0): LessonPlace => ({
+export const lessonPlaceOf = (lesson: Lesson, step: number, talk = 0): LessonPlace => ({
   of: builtInLesson(lesson.id) === lesson ? lesson.id : lesson,
   step,
   talk,
 });
 
-/** It only says something: the run stays as it is. */
+/** True if the step only shows text and leaves the run unchanged. */
 const isRemark = (step: LessonStep): boolean =>
   !(step.plays || step.again || step.run || step.bet || step.exercise || step.starts);
 
-/** After a hand's step it follows without a press: it tells what came of that, or asks for the next hand. */
+/**
+ * True if the step starts automatically after an intervention step: it explains the result or prompts for the next
+ * one.
+ */
 const follows = (step: LessonStep): boolean =>
   step.gate ? !(step.again || step.run || step.bet) : isRemark(step) && step.holds !== undefined;
 
-/** Whether time has to pass for the reader's acts to come to anything. */
+/** True if the exercise needs the simulation running for the user's actions to have an effect. */
 const needsTime = ({ exercise }: LessonStep): boolean =>
   exercise?.may?.some((free) => free !== 'rule') ?? true;
 
 export class Player {
-  readonly store: StoreApi<Progress> = createStore<Progress>(() => CLOSED);
+  readonly store: StoreApi<LessonProgress> = createStore<LessonProgress>(() => CLOSED);
   readonly open: OpenExaminer;
   readonly finished: Finished;
   private readonly app: App;
-  /** What this player has put into the application's state; any other came with a link. */
+  /** The lesson position that this player last set. Any other value in the app state came from a link. */
   private place: LessonPlace | null = null;
   private endWalk: (() => void) | null = null;
-  /** What ends the work for the step on screen. */
-  private ends: (() => void)[] = [];
+  /** Cleanup functions for the current step's background work. */
+  private cleanups: (() => void)[] = [];
   private madeOf: Pick<State, 'run' | 'playhead'> | null = null;
-  /** The run of a link to answers for two machines, until they are judged. */
+  /** The run from a link to the two-machine exercise, held until its answers are graded. */
   private sent: Run | null = null;
-  /** The player itself is changing the application. */
+  /** True while the player itself updates the app, so that `onAppChange` ignores the change. */
   private isActing = false;
 
   constructor(app: App, open: OpenExaminer) {
     this.app = app;
     this.open = open;
     this.finished = new Finished(app.storage);
-    app.store.subscribe((now, before) => this.hear(now, before));
-    queueMicrotask(() => this.arrive());
+    app.store.subscribe((now, before) => this.onAppChange(now, before));
+    queueMicrotask(() => this.syncWithApp());
   }
 
-  private get now(): Progress {
+  private get now(): LessonProgress {
     return this.store.getState();
   }
 
@@ -77,23 +80,23 @@ export class Player {
     return this.now.scenes[this.now.step]!;
   }
 
-  /** The browser's Back leads to what was on screen, and later from each step to the one before. */
+  /** Starts a lesson with a new history entry, so the browser's Back returns to the previous screen. */
   start({ lesson, step }: Stop, talk = 0): void {
     if (this.app.store.getState().lesson === null) this.app.actions.openStage(OPENING_SCENARIO);
     else this.app.actions.beginEntry();
     this.app.actions.openPanel(null);
-    this.take(lesson, talk);
+    this.loadLesson(lesson, talk);
     this.go(step);
   }
 
-  /** Of a lesson that is being made: leaving it leads back to its run, and to the form. */
+  /** Previews a lesson being authored. Leaving it returns to its run and the authoring form. */
   tryOut(lesson: Lesson): void {
     const { run, playhead } = this.app.store.getState();
     this.start({ lesson, step: 0 });
     this.madeOf = { run, playhead };
   }
 
-  /** The run stays, and is the reader's own. */
+  /** Leaves the lesson. Its run stays on screen for free play, unless this was a preview. */
   leave(): void {
     const { madeOf, app } = this;
     app.actions.beginEntry();
@@ -108,7 +111,7 @@ export class Player {
     if (isOpen) this.store.setState({ chosen: option });
   }
 
-  /** Where the one button leads from a step that is over, and Back; null: nowhere. */
+  /** The next (1) or previous (-1) step, or null if there is none. */
   beside(direction: 1 | -1): Stop | null {
     const { lesson, step, talk } = this.now;
     if (!lesson) return null;
@@ -122,7 +125,7 @@ export class Player {
     return next ? { lesson: next, step: 0 } : null;
   }
 
-  /** The one button: plays the step, skips to its end, or goes on. */
+  /** The primary button: plays the step, skips to its end, or advances, depending on the phase. */
   on(): void {
     const { phase, lesson, unplayable } = this.now;
     if (!lesson || unplayable) this.leave();
@@ -135,7 +138,7 @@ export class Player {
     if (!this.now.unplayable) this.move(-1);
   }
 
-  /** The step from its beginning. */
+  /** Restarts the current step. */
   again(): void {
     this.go(this.now.step);
   }
@@ -149,15 +152,17 @@ export class Player {
       this.store.setState({ cells: [...(this.now.cells ?? []), answer.cell] });
       if (isSpaceTried(this.now)) line.close();
     });
-    this.ends.push(line.close);
+    this.cleanups.push(line.close);
   }
 
-  /** Plays one of the answers for two machines, by its position: in that world, or in the first that goes wrong. */
+  /** Plays one answer of the two-machine exercise: in the world that matches `pays`, or else the first failing one. */
   answer(position: number, pays?: boolean): void {
     const { marks, step, tried } = this.now;
     const { worlds } = marks[step]!.desk!.judged[position]!;
     const isMeant =
-      pays === undefined ? (one: World) => !isSound(one) : (one: World) => one.pays === pays;
+      pays === undefined
+        ? (one: ProofWorld) => !isSound(one)
+        : (one: ProofWorld) => one.pays === pays;
     const world = worlds.find(isMeant) ?? worlds[0]!;
     this.store.setState({ tried: [...tried.filter((one) => one !== position), position], world });
     this.isActing = true;
@@ -167,7 +172,7 @@ export class Player {
     this.isActing = false;
   }
 
-  /** Once its desk is known: the answers that a link has brought. */
+  /** Replays the answer from a link, once the exercise has been graded. */
   private answerAsSent(): void {
     const { sent } = this;
     const judged = this.now.marks[this.now.step]?.desk?.judged;
@@ -183,12 +188,12 @@ export class Player {
     const stop = this.beside(direction);
     if (stop) {
       const step = stop.lesson.steps[stop.step]!;
-      // The last word is said over what the reader has made, or over the bet where a talk leaves the task out.
+      // Show the closing remark over the user's solution, or over the prediction if a talk skips the exercise.
       const { lesson, solution, step: here } = this.now;
       const isAfter =
         direction > 0 && stop.lesson === lesson && (solution !== null || stop.step > here + 1);
       this.app.actions.beginEntry();
-      this.take(stop.lesson, this.now.talk);
+      this.loadLesson(stop.lesson, this.now.talk);
       this.go(stop.step, isAfter && isRemark(step) && !step.holds);
     } else if (direction < 0 && this.now.talk > 0) this.app.actions.openPanel('intro');
     else if (direction < 0) this.again();
@@ -197,8 +202,8 @@ export class Player {
     else this.leave();
   }
 
-  /** Has all its steps marked, unless it is the one that is open. */
-  private take(lesson: Lesson, talk: number): void {
+  /** Opens a lesson and has a worker grade all its steps, unless it is already open. */
+  private loadLesson(lesson: Lesson, talk: number): void {
     if (lesson === this.now.lesson && !this.now.unplayable) {
       this.store.setState({ talk });
       return;
@@ -221,15 +226,15 @@ export class Player {
     this.endWalk = close;
   }
 
-  /** `keep`: the run on screen stays: it is somebody's try at an exercise, or what a remark is about. */
+  /** Goes to a step. `keep` leaves the current run on screen, for an exercise attempt or a remark about it. */
   private go(index: number, keep = false): void {
     const { store, actions } = this.app;
     const { lesson, scenes, talk, visit } = this.now;
     const [step, scene] = [lesson!.steps[index]!, scenes[index]!];
-    for (const end of this.ends.splice(0)) end();
+    for (const end of this.cleanups.splice(0)) end();
     this.sent = null;
     this.isActing = true;
-    this.place = placeOf(lesson!, index, talk);
+    this.place = lessonPlaceOf(lesson!, index, talk);
     this.store.setState({ ...UNTRIED, step: index, visit: visit + 1 });
     const { run, playhead } = store.getState();
     const fresh = { notice: null, sent: null, moment: null, playing: false };
@@ -267,7 +272,9 @@ export class Player {
     });
     if (isFree) {
       const failed = (): void => this.refuse({ kind: 'failed' });
-      this.ends.push(referee({ app, open, exercise, scene, tell: this.store.setState, failed }));
+      this.cleanups.push(
+        referee({ app, open, exercise, scene, tell: this.store.setState, failed }),
+      );
     } else if (step.bet) this.trySeeds();
     else if (
       step.gate &&
@@ -279,7 +286,7 @@ export class Player {
     }
   }
 
-  /** Once a bet is over and marked. */
+  /** Tests a prediction against other seeds, once its step is over and graded. */
   private trySeeds(): void {
     const { lesson, step, phase, marks } = this.now;
     const right = marks[step]?.right[0];
@@ -288,7 +295,7 @@ export class Player {
       if (answer.kind === 'seeds') this.store.setState({ seeds: answer });
       if (answer.kind !== 'seeds' || answer.isLast) line.close();
     });
-    this.ends.push(line.close);
+    this.cleanups.push(line.close);
   }
 
   private refuse(unplayable: Unplayable): void {
@@ -299,7 +306,7 @@ export class Player {
 
   private stopWork(): void {
     this.endWalk?.();
-    for (const end of this.ends.splice(0)) end();
+    for (const end of this.cleanups.splice(0)) end();
   }
 
   private close(): void {
@@ -308,8 +315,8 @@ export class Player {
     this.store.setState({ ...CLOSED, visit: this.now.visit }, true);
   }
 
-  /** Takes up the place that a link has brought, or lets go of a lesson that was left. */
-  private arrive(): void {
+  /** Opens the lesson position that a link set, or closes a lesson that was left. */
+  private syncWithApp(): void {
     const { lesson: place, run, playhead } = this.app.store.getState();
     if (place === this.place) return;
     this.place = place;
@@ -321,7 +328,7 @@ export class Player {
       this.refuse({ kind: 'unfit', problem: read.problem });
       return;
     }
-    this.take(read.value, place.talk);
+    this.loadLesson(read.value, place.talk);
     const step = Math.min(place.step, read.value.steps.length - 1);
     const { run: set, until } = this.now.scenes[step]!;
     const { exercise } = read.value.steps[step]!;
@@ -329,16 +336,16 @@ export class Player {
     if (exercise?.answers) this.sent = run;
   }
 
-  private hear(now: State, before: State): void {
+  private onAppChange(now: State, before: State): void {
     if (this.isActing) return;
-    // A link puts its run on screen right after its lesson.
-    if (now.lesson !== before.lesson) queueMicrotask(() => this.arrive());
+    // Deferred, because a link sets its run right after its lesson.
+    if (now.lesson !== before.lesson) queueMicrotask(() => this.syncWithApp());
     if (now.lesson !== this.place || !this.now.lesson || this.now.unplayable) return;
     const { actions } = this.app;
     const { stopAt, playhead } = now;
     if (now.lanes.length > 0 && now.lanes !== before.lanes) actions.compare([]);
     if (stopAt === null) return;
-    // Keys can start a run again, or step through it.
+    // Keyboard shortcuts can restart the run or step past the end, so correct for both.
     if (now.run !== before.run && !isSameRun(now.run, (this.now.world ?? this.scene).run))
       this.again();
     else if (playhead > stopAt && playhead !== before.playhead) actions.look(stopAt);
@@ -353,7 +360,7 @@ export class Player {
 
 const players = new WeakMap<App, Player>();
 
-/** The application's one player. */
+/** The app's single lesson player, created on first use. */
 export function playerOf(app: App, open = openExaminer): Player {
   let player = players.get(app);
   if (!player) players.set(app, (player = new Player(app, open)));

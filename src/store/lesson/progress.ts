@@ -1,58 +1,58 @@
-/** Where a reader is in a lesson, and what its runs have come to so far. */
-import { cellsOf } from '../../engine/index.ts';
+/** The user's position in a lesson and the results so far. */
+import { settingCombinations } from '../../engine/index.ts';
 import type {
-  Cell,
-  Conduct,
+  SettingsOutcome,
+  ExerciseConduct,
   Lesson,
   LessonStep,
-  Marked,
+  StepResult,
   Micros,
   Problem,
-  Readings,
+  LessonReadings,
   Run,
   Scene,
-  World,
+  ProofWorld,
 } from '../../engine/index.ts';
 
-/** waiting: for the reader's hand or bet; over: the step holds, and an exercise is the reader's. */
+/** 'waiting': for the user's intervention or prediction. 'over': the step has ended and any exercise is open. */
 export type Phase = 'waiting' | 'playing' | 'over';
 
-/** Why a lesson is not played. */
+/** Why a lesson cannot be played. */
 export type Unplayable =
   | { readonly kind: 'unfit'; readonly problem: Problem }
-  /** None of its options is right, or several are. */
-  | { readonly kind: 'bet'; readonly step: number; readonly marked: Marked }
+  /** The step's prediction does not have exactly one correct option. */
+  | { readonly kind: 'bet'; readonly step: number; readonly marked: StepResult }
   | { readonly kind: 'failed' };
 
-/** Of one visit to one step. */
+/** State of a single visit to a step. */
 export interface Attempt {
   readonly phase: Phase;
-  /** The option that was bet on; null: none. */
+  /** Index of the option that the user predicted, or null. */
   readonly chosen: number | null;
   readonly seeds: { readonly same: number; readonly runs: number } | null;
-  /** The reader's run, as it was read last. */
-  readonly live: { readonly readings: Readings; readonly conduct: Conduct } | null;
-  /** Where the goal held, as long as that run is on screen. */
+  /** The latest measurements of the user's run. */
+  readonly live: { readonly readings: LessonReadings; readonly conduct: ExerciseConduct } | null;
+  /** The run and time at which the goal was met. Cleared when that run leaves the screen. */
   readonly solution: { readonly run: Run; readonly playhead: Micros } | null;
-  /** Settings that the page has tried; null: nobody asked it to. */
-  readonly cells: readonly Cell[] | null;
-  /** Answers for two machines that were tried, by position; the last is shown. */
+  /** Results of trying every setting of the exercise; null until requested. */
+  readonly cells: readonly SettingsOutcome[] | null;
+  /** Indexes of the two-machine answers tried so far. The last one is on screen. */
   readonly tried: readonly number[];
-  /** Of those answers, the world that is on the map. */
-  readonly world: World | null;
+  /** The world of the current two-machine answer that is shown on the map. */
+  readonly world: ProofWorld | null;
 }
 
-export interface Progress extends Attempt {
-  /** Null: none is open, or what was opened is no lesson. */
+export interface LessonProgress extends Attempt {
+  /** Null if no lesson is open or the opened one is invalid. */
   readonly lesson: Lesson | null;
   readonly scenes: readonly Scene[];
   readonly step: number;
-  /** Minutes of the talk; 0: none. */
+  /** Length of the talk in minutes; 0 if not in a talk. */
   readonly talk: number;
-  /** Counts visits to steps. */
+  /** Incremented on every visit to a step. */
   readonly visit: number;
-  /** Of its first steps, as far as they have been run. */
-  readonly marks: readonly Marked[];
+  /** Grading results of the steps simulated so far, in order. */
+  readonly marks: readonly StepResult[];
   readonly unplayable: Unplayable | null;
 }
 
@@ -67,7 +67,7 @@ export const UNTRIED: Attempt = {
   world: null,
 };
 
-export const CLOSED: Progress = {
+export const CLOSED: LessonProgress = {
   ...UNTRIED,
   lesson: null,
   scenes: [],
@@ -78,20 +78,21 @@ export const CLOSED: Progress = {
   unplayable: null,
 };
 
-export const stepOf = ({ lesson, step }: Progress): LessonStep | undefined => lesson?.steps[step];
+export const stepOf = ({ lesson, step }: LessonProgress): LessonStep | undefined =>
+  lesson?.steps[step];
 
-/** False while a bet is open, and in the step that leads to one. */
-export function isBetSettled({ lesson, step, phase }: Progress): boolean {
+/** False while a prediction is open, and in the step before one. */
+export function isBetSettled({ lesson, step, phase }: LessonProgress): boolean {
   if (lesson?.steps[step]?.bet) return phase !== 'waiting';
   return lesson?.steps[step + 1]?.bet === undefined;
 }
 
-/** Whether the page has tried all settings of the exercise. */
-export const isSpaceTried = (progress: Progress): boolean =>
-  progress.cells?.length === cellsOf(stepOf(progress)?.exercise?.space ?? []).length;
+/** True once every setting of the exercise has been tried. */
+export const isSpaceTried = (progress: LessonProgress): boolean =>
+  progress.cells?.length === settingCombinations(stepOf(progress)?.exercise?.space ?? []).length;
 
-/** Solved; or shown to have no solution, by trying all. */
-export function isDone(progress: Progress): boolean {
+/** True if the exercise is solved, or every option has been tried without a solution. */
+export function isDone(progress: LessonProgress): boolean {
   const { solution, cells, tried, marks, step } = progress;
   const isHopeless = isSpaceTried(progress) && !cells?.some(({ solves }) => solves);
   return solution !== null || isHopeless || tried.length === marks[step]?.desk?.judged.length;

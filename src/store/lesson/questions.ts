@@ -1,38 +1,38 @@
-/** Questions to a worker that runs lessons, as promises. */
-import type { Lesson, Marked, Readings, Sitting } from '../../engine/index.ts';
-import type { OpenExaminer } from '../../worker/trial/client.ts';
-import type { FromExaminer, ToExaminer } from '../../worker/trial/examine.ts';
+/** Promise wrappers for requests to the lesson worker. */
+import type { Lesson, StepResult, LessonReadings, RunMoment } from '../../engine/index.ts';
+import type { OpenExaminer } from '../../worker/batch/client.ts';
+import type { FromExaminer, ToExaminer } from '../../worker/batch/examine.ts';
 
-/** One question to a worker of its own; the returned function closes it. Nothing is heard after that. */
+/** Opens a dedicated worker and sends `question`, if any. No answers are delivered after `close`. */
 export function inquire(
   open: OpenExaminer,
   question: ToExaminer | null,
-  hear: (answer: FromExaminer) => void,
+  onAnswer: (answer: FromExaminer) => void,
 ): { readonly ask: (question: ToExaminer) => void; readonly close: () => void } {
   let isWanted = true;
-  const tell = (answer: FromExaminer): void => {
-    if (isWanted) hear(answer);
+  const deliver = (answer: FromExaminer): void => {
+    if (isWanted) onAnswer(answer);
   };
-  const failed = (): void => tell({ kind: 'failed' });
+  const failed = (): void => deliver({ kind: 'failed' });
   try {
-    const line = open(tell, failed);
-    if (question) line.ask(question);
+    const channel = open(deliver, failed);
+    if (question) channel.ask(question);
     return {
-      ask: line.ask,
+      ask: channel.ask,
       close: () => {
         isWanted = false;
-        line.close();
+        channel.close();
       },
     };
   } catch {
-    // There are no workers here.
+    // Workers are unavailable.
     const ask = (): void => queueMicrotask(failed);
     ask();
     return { ask, close: () => (isWanted = false) };
   }
 }
 
-/** As many answers as `count`, then the worker is closed. Rejects if it fails. */
+/** Collects `count` answers, then closes the worker. Rejects if the worker fails. */
 function collect(
   open: OpenExaminer,
   questions: readonly ToExaminer[],
@@ -40,34 +40,34 @@ function collect(
 ): Promise<readonly FromExaminer[]> {
   return new Promise((resolve, reject) => {
     const answers: FromExaminer[] = [];
-    const line = inquire(open, null, (answer) => {
+    const channel = inquire(open, null, (answer) => {
       answers.push(answer);
       if (answer.kind !== 'failed' && answers.length < count) return;
-      line.close();
+      channel.close();
       if (answer.kind === 'failed') reject(new Error('the lesson could not be run'));
       else resolve(answers);
     });
-    for (const question of questions) line.ask(question);
+    for (const question of questions) channel.ask(question);
   });
 }
 
-/** Each step of one lesson after the other. */
-export async function marksOf(
+/** Grades every step of each lesson, in order. */
+export async function gradeLessons(
   open: OpenExaminer,
   lessons: readonly Lesson[],
-): Promise<ReadonlyMap<Lesson, readonly Marked[]>> {
+): Promise<ReadonlyMap<Lesson, readonly StepResult[]>> {
   const questions = lessons.map((lesson) => ({ kind: 'walk', lesson }) as const);
   const answers = await collect(open, questions, lessons.flatMap(({ steps }) => steps).length);
   const marks = answers.flatMap((answer) => (answer.kind === 'marked' ? [answer.marked] : []));
   return new Map(lessons.map((lesson) => [lesson, marks.splice(0, lesson.steps.length)]));
 }
 
-/** The same readings of at least one run. */
+/** Measures the named metrics in each run. `sittings` must not be empty. */
 export async function readingsOf(
   open: OpenExaminer,
   names: readonly string[],
-  sittings: readonly Sitting[],
-): Promise<readonly Readings[]> {
+  sittings: readonly RunMoment[],
+): Promise<readonly LessonReadings[]> {
   const questions = sittings.map(
     (sitting) => ({ kind: 'read', names, sitting, before: null }) as const,
   );

@@ -1,7 +1,7 @@
-/** Holds the run on screen against an exercise's goal, again whenever it has changed or gone on. */
+/** Checks the current run against an exercise's goal whenever the run changes or advances. */
 import { conductIn, isReached, readingsFor } from '../../engine/index.ts';
 import type { Exercise, Scene } from '../../engine/index.ts';
-import type { OpenExaminer } from '../../worker/trial/client.ts';
+import type { OpenExaminer } from '../../worker/batch/client.ts';
 import type { App } from '../state/app.ts';
 import type { State } from '../state/state.ts';
 import type { Attempt } from './progress.ts';
@@ -16,7 +16,7 @@ interface Match {
   readonly failed: () => void;
 }
 
-/** Until the returned function is called. One question at a time: a slow device is asked less often. */
+/** Watches until the returned function is called. One request at a time, so slow devices check less often. */
 export function referee({
   app: { store },
   open,
@@ -29,12 +29,12 @@ export function referee({
   let isWaiting = false;
   let solution: Attempt['solution'] = null;
   const names = readingsFor(exercise);
-  const look = (): void => {
+  const checkGoal = (): void => {
     const { run, playhead } = store.getState();
     if (isWaiting || (asked?.run === run && asked.playhead === playhead)) return;
     asked = { run, playhead };
     isWaiting = true;
-    // An act that was just made is a microsecond ahead of the moment on screen.
+    // Include an intervention just made, which lies one microsecond after the playhead.
     const sitting = { run, until: playhead + 1, shown: scene.shown };
     line.ask({ kind: 'read', names, sitting, before: scene.before });
   };
@@ -46,15 +46,15 @@ export function referee({
     isWaiting = false;
     const { readings } = answer;
     const conduct = conductIn(exercise, scene.run, asked.run);
-    // Before the step's own acts are over, too little has happened to judge.
+    // The goal cannot count as reached until the step's scripted interventions have finished.
     const solves =
       asked.playhead >= scene.until && !conduct.foul && isReached(exercise.goal, readings);
     if (solution?.run !== asked.run) solution = solves ? asked : null;
     tell({ live: { readings, conduct }, solution });
-    look();
+    checkGoal();
   });
-  const unsubscribe = store.subscribe(look);
-  look();
+  const unsubscribe = store.subscribe(checkGoal);
+  checkGoal();
   return () => {
     unsubscribe();
     line.close();

@@ -1,4 +1,4 @@
-/** Talks for a hall: the parts of built-in lessons that a clicker leads through, in their order. */
+/** Presentation plans: the steps of built-in lessons that each talk goes through, in order. */
 import { LESSONS } from '../../engine/index.ts';
 import type { Lesson } from '../../engine/index.ts';
 
@@ -8,13 +8,13 @@ export type Talk = (typeof TALKS)[number];
 export const builtInLesson = (id: string): Lesson | undefined =>
   LESSONS.find((lesson) => lesson.id === id);
 
-/** The introduction with bets is for halls; alone, people have seen it already. */
+/** Excludes the intro with predictions, which is for talks; solo users have seen the opening. */
 export const NUMBERED: readonly Lesson[] = LESSONS.filter(({ id }) => id !== 'story');
 
-/** “Start here”: these lessons, then a recap. */
+/** The “Start here” lessons, which end with a recap. */
 export const BEGINNER_PATH = NUMBERED.slice(0, 3);
 
-/** The rows of the teacher's sheet, with their minutes in each talk; 0: left out. */
+/** Rows of the teacher's sheet, with their minutes in each talk of `TALKS`; 0 means skipped. */
 export const SHEET = [
   { id: 'intro', lesson: null, steps: [], minutes: [1, 2, 2] },
   { id: 'cut', lesson: 'story', steps: [0, 1], minutes: [2, 2, 3] },
@@ -39,15 +39,15 @@ export interface Stop {
 export const minutesOf = (row: SheetRow, talk: number): number =>
   row.minutes[TALKS.findIndex((each) => each === talk)] ?? 0;
 
-export const rowsOf = (talk: number): readonly SheetRow[] =>
+export const talkRows = (talk: number): readonly SheetRow[] =>
   SHEET.filter((row) => minutesOf(row, talk) > 0);
 
 export const stopsIn = ({ lesson, steps }: SheetRow): readonly Stop[] =>
   steps.map((step) => ({ lesson: builtInLesson(lesson!)!, step }));
 
-/** None of a number that is no talk. */
-export const stopsOf = (talk: number): readonly Stop[] => rowsOf(talk).flatMap(stopsIn);
+/** The steps of the talk of this length. Empty if there is no such talk. */
+export const stopsOf = (talk: number): readonly Stop[] => talkRows(talk).flatMap(stopsIn);
 
-/** The panel that follows the last step of a built-in lesson or a talk, where no other lesson does. */
+/** The panel shown after a built-in lesson or a talk when no further lesson follows. */
 export const closingPanel = (lesson: Lesson, talk: number): 'recap' | 'card' =>
   talk === 0 && lesson === BEGINNER_PATH.at(-1) ? 'recap' : 'card';

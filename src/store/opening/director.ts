@@ -1,31 +1,31 @@
-/** Plays the opening on a session: feeds the reducer, carries out its effects, tells the screen. */
+/** Runs the opening on a session: feeds events to the reducer, applies its effects and updates the store. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { Run } from '../../engine/index.ts';
-import { OWN, freshRun } from '../run/initial.ts';
+import { UNSHARED_RUN_STATE, blankRun } from '../run/initial.ts';
 import { leaveMoment } from '../run/moments.ts';
 import { CURTAIN, OPENING_SCENARIO } from '../run/first-run.ts';
 import {
   REWIND_MS,
-  askedOf,
+  openingPrompt,
   holdsAt,
   nudgeOf,
   reduceOpening,
-  stageOf,
+  currentOpeningStep,
   startOpening,
 } from './opening.ts';
 import type { Opening, OpeningEffect, OpeningEvent } from './opening.ts';
-import type { Session } from '../run/session.ts';
+import type { RunSession } from '../run/session.ts';
 import type { Limits } from '../run/session-ports.ts';
 import type { State } from '../state/state.ts';
 
 export class Director {
   private readonly store: StoreApi<State>;
-  private readonly session: Session;
+  private readonly session: RunSession;
   private opening: Opening | null = null;
-  /** Somebody wanted to go on while the worker was catching up. */
+  /** True if the user pressed Next while the worker was busy. */
   private pressed = false;
 
-  constructor(store: StoreApi<State>, session: Session) {
+  constructor(store: StoreApi<State>, session: RunSession) {
     this.store = store;
     this.session = session;
   }
@@ -34,23 +34,29 @@ export class Director {
     return this.opening !== null;
   }
 
-  /** From the first beat, on a fresh run of this seed. */
+  /** Starts the opening from its first beat, on a fresh run with this seed. */
   start(seed: number): void {
     this.opening = startOpening();
     this.pressed = false;
-    this.session.load(freshRun(OPENING_SCENARIO, seed), CURTAIN, { keep: false });
+    this.session.load(blankRun(OPENING_SCENARIO, seed), CURTAIN, { keep: false });
     const afresh = { playing: true, panel: null, notice: null, parked: [], sent: null };
-    this.store.setState({ ...afresh, ...OWN });
-    this.tell();
+    this.store.setState({ ...afresh, ...UNSHARED_RUN_STATE });
+    this.publish();
   }
 
-  /** Leaves for free play; the run on screen stays. */
+  /** Exits to free play, keeping the current run. */
   leave(): void {
     this.opening = null;
-    this.store.setState({ beat: null, asked: null, facts: null, nudge: false, ...OWN });
+    this.store.setState({
+      beat: null,
+      asked: null,
+      facts: null,
+      nudge: false,
+      ...UNSHARED_RUN_STATE,
+    });
   }
 
-  /** What the opening lets model time do. */
+  /** The opening's limits on how far simulated time may advance. */
   limits(): Limits {
     const { opening } = this;
     if (!opening) return { gate: Infinity, hold: false };
@@ -58,14 +64,14 @@ export class Director {
     return { gate: opening.gate, hold: reducedMotion || panel !== null };
   }
 
-  /** Screen time passed. Reading stands still while a panel covers the words. */
+  /** Call once per animation frame. Reading time is paused while a panel covers the text. */
   tick(elapsedMs: number): void {
     const { playing, panel, slice } = this.store.getState();
     if (!this.opening || !playing || panel !== null || this.session.busy) return;
     if (this.pressed) {
       this.pressed = false;
-      // It was a press on Next: it cuts nothing and pays nothing.
-      if (stageOf(this.opening).asked === null) this.event({ kind: 'proceed' });
+      // A deferred Next press must not trigger a cut or a payment.
+      if (currentOpeningStep(this.opening).asked === null) this.event({ kind: 'proceed' });
       return;
     }
     this.event({
@@ -77,15 +83,15 @@ export class Director {
     });
   }
 
-  /** A hand, or time. */
+  /** Dispatches a user action or a tick. */
   event(event: OpeningEvent): void {
     if (!this.opening) return;
-    // A hand acts on a frame it saw; while the worker is catching up there is none. To go on needs none.
+    // User actions need a displayed frame, so drop them while the worker is busy. Next is deferred instead.
     if (event.kind !== 'tick' && this.session.busy) {
-      if (event.kind === 'proceed') this.pressed = stageOf(this.opening).asked === null;
+      if (event.kind === 'proceed') this.pressed = currentOpeningStep(this.opening).asked === null;
       return;
     }
-    // Nor on a moment that is only looked at: the first press leads back to the story.
+    // While viewing a past moment, the first press only returns to the opening.
     if (event.kind !== 'reread' && leaveMoment(this.store, this.session)) return;
     const { scenario, reducedMotion, led } = this.store.getState();
     const { opening, effects } = reduceOpening(this.opening, event, {
@@ -95,11 +101,11 @@ export class Director {
       playhead: this.session.playhead,
     });
     this.opening = event.kind === 'tick' ? opening : { ...opening, idleMs: 0 };
-    for (const effect of effects) this.carryOut(effect, opening);
-    this.tell();
+    for (const effect of effects) this.applyEffect(effect, opening);
+    this.publish();
   }
 
-  private carryOut(effect: OpeningEffect, opening: Opening): void {
+  private applyEffect(effect: OpeningEffect, opening: Opening): void {
     const { run, slice, reducedMotion } = this.store.getState();
     const rewindMs = reducedMotion ? 0 : REWIND_MS;
     switch (effect.kind) {
@@ -129,13 +135,13 @@ export class Director {
     }
   }
 
-  private tell(): void {
+  private publish(): void {
     const { opening } = this;
     if (!opening) return;
     const { beat, asked, facts, nudge, canUndo, reducedMotion, led } = this.store.getState();
     const next = {
-      beat: stageOf(opening).beat,
-      asked: askedOf(opening, { playhead: this.session.playhead, reducedMotion, led }),
+      beat: currentOpeningStep(opening).beat,
+      asked: openingPrompt(opening, { playhead: this.session.playhead, reducedMotion, led }),
       facts: opening.facts,
       nudge: nudgeOf(opening),
       canUndo: opening.passed.length > 0,
@@ -150,7 +156,7 @@ export class Director {
     if (!same) this.store.setState(next);
   }
 
-  /** Whether the beat stands at its gate. */
+  /** True if playback has reached the current step's gate. */
   get holding(): boolean {
     return this.opening !== null && holdsAt(this.opening, this.session.playhead);
   }

@@ -1,13 +1,13 @@
 /**
- * What really happened so far in an opening, read from slices: each claim of a beat rests on one of
- * these, and a run with other facts gets other words. Hands are told apart by phone and order.
+ * Facts about the opening's run so far, read from run summaries. The narration is chosen from these, so it stays
+ * true for any run. Manual operations are identified by phone and order.
  */
 import type { OperationId, OperationRecord, Scenario } from '../../engine/index.ts';
-import type { Slice } from '../../worker/run/slice-types.ts';
-import type { HandFact, OpeningFacts } from '../state/state.ts';
+import type { RunSummary } from '../../worker/run/slice-types.ts';
+import type { OperationFact, OpeningFacts } from '../state/state.ts';
 
-/** Which rule's part of the opening is on screen. */
-export type Part = 'first-rule' | 'other-rule';
+/** Which half of the opening is playing: the first mode, or the replay in the other mode. */
+export type OpeningPart = 'first-rule' | 'other-rule';
 
 export const NO_FACTS: OpeningFacts = {
   leader: null,
@@ -25,13 +25,16 @@ export const NO_FACTS: OpeningFacts = {
   lost: null,
 };
 
-function toldBalance(record: OperationRecord): number | null {
+function reportedBalance(record: OperationRecord): number | null {
   if (record.outcome === 'ok' && record.op.f !== 'read') return record.data ?? null;
   if (record.outcome === 'ok' || record.outcome === 'declined') return record.seen?.data ?? null;
   return null;
 }
 
-function handFact(scenario: Scenario, record: OperationRecord | undefined): HandFact | null {
+function operationFact(
+  scenario: Scenario,
+  record: OperationRecord | undefined,
+): OperationFact | null {
   const client = record && scenario.clients[record.client];
   if (!record || !client) return null;
   const { op } = record;
@@ -40,47 +43,52 @@ function handFact(scenario: Scenario, record: OperationRecord | undefined): Hand
     amount: op.f === 'update' && op.change.kind === 'pay' ? op.change.amount : 0,
     outcome: record.outcome,
     why: record.why ?? null,
-    left: toldBalance(record),
+    left: reportedBalance(record),
     host: client.host,
     gathered: record.reply?.gathered ?? null,
   };
 }
 
-/** Operations a phone's owner made by hand, in order. */
-function handsOf(scenario: Scenario, slice: Slice, client: string): OperationRecord[] {
+/** The client's manually invoked operations, in order. */
+function manualOperations(
+  scenario: Scenario,
+  slice: RunSummary,
+  client: string,
+): OperationRecord[] {
   const index = scenario.clients.findIndex(({ id }) => id === client);
   return slice.operations.filter((record) => record.byHand && record.client === index);
 }
 
-function groupOf(slice: Slice, host: string | null): string | null {
+function groupOf(slice: RunSummary, host: string | null): string | null {
   if (host === null || slice.groups.length < 2) return null;
   return slice.groups.find((group) => group.hosts.includes(host))?.name ?? null;
 }
 
-/** The named cut that cut exactly what is cut now, or null. */
-function namedCut(scenario: Scenario, slice: Slice): string | null {
+/** Id of the named cut that matches exactly the links cut now, or null. */
+function namedCut(scenario: Scenario, slice: RunSummary): string | null {
   const cut = Object.keys(slice.cuts).sort().join();
   return scenario.cuts.find(({ fibres }) => [...fibres].sort().join() === cut)?.id ?? null;
 }
 
-/** The value on all signs, or null while they differ. */
+/** The value that all replicas' labels show, or null if they differ. */
 export function commonValue(signs: readonly (number | null)[]): number | null {
   const first = signs[0];
   if (first === undefined || first === null) return null;
   return signs.every((value) => value === first) ? first : null;
 }
 
-/** The facts after one more slice; `signs` are the values on the station signs at that moment. */
-export function learn(
+/** Updates the facts from a new summary. `signs` are the replicas' displayed values at that time. */
+export function updateOpeningFacts(
   facts: OpeningFacts,
-  part: Part,
+  part: OpeningPart,
   scenario: Scenario,
-  slice: Slice,
+  slice: RunSummary,
   signs: readonly (number | null)[],
 ): OpeningFacts {
-  const asha = handsOf(scenario, slice, 'asha');
-  const ravi = handsOf(scenario, slice, 'ravi');
-  const fact = (record: OperationRecord | undefined): HandFact | null => handFact(scenario, record);
+  const asha = manualOperations(scenario, slice, 'asha');
+  const ravi = manualOperations(scenario, slice, 'ravi');
+  const fact = (record: OperationRecord | undefined): OperationFact | null =>
+    operationFact(scenario, record);
   if (part === 'first-rule') {
     const leader = facts.check?.outcome ? facts.leader : slice.leader;
     return {
@@ -108,6 +116,6 @@ export function learn(
   };
 }
 
-function recordOf(slice: Slice, id: OperationId): OperationRecord | undefined {
+function recordOf(slice: RunSummary, id: OperationId): OperationRecord | undefined {
   return slice.operations.find((record) => record.id === id);
 }

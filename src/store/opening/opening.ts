@@ -1,48 +1,48 @@
 /**
- * Plays the opening's stages as one pure reducer: what happened in, the next state and what is to be
- * done about it out. The director carries out the effects; time is only what events tell.
+ * The opening as a pure reducer: an event in, the next state and effects out. The director applies the effects.
+ * Time advances only through events.
  */
 import type { Micros, Mode, Scenario } from '../../engine/index.ts';
 import { groupsOf } from '../../worker/run/groups.ts';
-import type { Hand } from '../../worker/run/messages.ts';
-import { NO_FACTS, learn } from './opening-facts.ts';
-import type { Part } from './opening-facts.ts';
-import { ASHA_PAYS, IDLE_MS, STAGES } from './opening-stages.ts';
+import type { UntimedIntervention } from '../../worker/run/messages.ts';
+import { NO_FACTS, updateOpeningFacts } from './opening-facts.ts';
+import type { OpeningPart } from './opening-facts.ts';
+import { ASHA_PAYS, IDLE_MS, OPENING_STEPS } from './opening-steps.ts';
 import { CURTAIN } from '../run/first-run.ts';
-import type { Stage } from './opening-stages.ts';
-import type { Slice } from '../../worker/run/slice-types.ts';
-import type { Asked, Notice, OpeningFacts } from '../state/state.ts';
+import type { OpeningScriptStep } from './opening-steps.ts';
+import type { RunSummary } from '../../worker/run/slice-types.ts';
+import type { OpeningPrompt, Notice, OpeningFacts } from '../state/state.ts';
 
-export { ASHA_AMOUNT } from './opening-stages.ts';
+export { ASHA_AMOUNT } from './opening-steps.ts';
 export { CURTAIN, OPENING_LEADER, OPENING_SCENARIO, OPENING_SEED } from '../run/first-run.ts';
 export const REWIND_MS = 600;
 
-/** A gate whose facts are missing moves on by this much, so often, and then lets go. */
+/** If a step's facts are missing, its gate is extended by this much, at most `MOST_EXTENSIONS` times. */
 const GATE_EXTENSION: Micros = 100_000;
 const MOST_EXTENSIONS = 30;
 
-/** Where undo leads back to: a gesture was asked for, or a hall read until a press. */
+/** An undo target: a point where the opening prompted for an action or waited for the presenter. */
 interface Checkpoint {
   readonly stage: number;
   readonly playhead: Micros;
   readonly facts: OpeningFacts;
-  readonly part: Part;
+  readonly part: OpeningPart;
 }
 
 export interface Opening {
   readonly stage: number;
-  /** Screen time since the stage's words were complete: its facts are in. */
+  /** Real time since the step's facts became known and its text was complete. */
   readonly screenMs: number;
-  /** Screen time since anybody did anything. */
+  /** Real time since the last user action. */
   readonly idleMs: number;
-  /** Model time the stage plays to before it holds. */
+  /** Simulated time at which the current step pauses. */
   readonly gate: Micros;
   readonly extensions: number;
-  readonly part: Part;
+  readonly part: OpeningPart;
   readonly facts: OpeningFacts;
-  /** Moment at which the first rule's part ended. */
+  /** Simulated time at which the first mode's half ended. */
   readonly sameMoment: Micros;
-  /** Moment of Asha's second payment: the replay rewinds to just before it. */
+  /** Time of Asha's second payment. The replay rewinds to just before it. */
   readonly askedAt: Micros;
   readonly passed: readonly Checkpoint[];
 }
@@ -52,29 +52,29 @@ export type OpeningEvent =
       readonly kind: 'tick';
       readonly elapsedMs: number;
       readonly playhead: Micros;
-      /** The newest slice, if it says what is so at the playhead; else null. */
-      readonly slice: Slice | null;
-      /** Values on the signs at the playhead. */
+      /** The latest summary if it is current for the playhead, otherwise null. */
+      readonly slice: RunSummary | null;
+      /** The replicas' displayed values at the playhead. */
       readonly signs: readonly (number | null)[];
     }
   | { readonly kind: 'cut'; readonly fibres: readonly string[]; readonly where?: readonly number[] }
   | { readonly kind: 'pay' }
   | { readonly kind: 'rule' }
   | { readonly kind: 'repair' }
-  /** The beat's one button, whatever it is. */
+  /** The primary button was pressed. */
   | { readonly kind: 'proceed' }
-  /** The words on screen are new: whoever has done nothing yet begins again. */
+  /** The text changed language. Restarts the opening if the user has not acted yet. */
   | { readonly kind: 'reread' }
   | { readonly kind: 'undo' };
 
 export type OpeningEffect =
-  | { readonly kind: 'act'; readonly hand: Hand }
+  | { readonly kind: 'act'; readonly hand: UntimedIntervention }
   | { readonly kind: 'repair-all' }
-  /** The same hands under the other rule, from `from`. */
+  /** Replay the same interventions in the other mode, starting at `from`. */
   | { readonly kind: 'replay'; readonly mode: Mode; readonly from: Micros }
-  /** Back to where a gesture was asked for, without what it did. */
+  /** Rewind to an earlier prompt and discard later interventions. */
   | { readonly kind: 'go-back'; readonly to: Micros; readonly rule: 'first' | 'same' }
-  /** Reduced motion: show the next hop. */
+  /** With reduced motion, show the next message hop. */
   | { readonly kind: 'hop' }
   | { readonly kind: 'notice'; readonly notice: Notice };
 
@@ -87,7 +87,7 @@ export interface OpeningContext {
   readonly scenario: Scenario;
   readonly playhead: Micros;
   readonly reducedMotion: boolean;
-  /** A lecturer tells it: words stand until a press. */
+  /** True in presenter mode, where text stays until a press. */
   readonly led: boolean;
 }
 
@@ -106,40 +106,40 @@ export function startOpening(): Opening {
   };
 }
 
-export function stageOf(opening: Opening): Stage {
-  const stage = STAGES[opening.stage];
+export function currentOpeningStep(opening: Opening): OpeningScriptStep {
+  const stage = OPENING_STEPS[opening.stage];
   if (!stage) throw new Error(`the opening has no stage ${opening.stage}`);
   return stage;
 }
 
-/** What the screen asks for now: a gesture, or where a press leads on, that. */
-export function askedOf(
+/** The current prompt: the step's action, 'next' if it is waiting for a press, or null. */
+export function openingPrompt(
   opening: Opening,
   { playhead, reducedMotion, led }: Omit<OpeningContext, 'scenario'>,
-): Asked | null {
-  const { asked, reads } = stageOf(opening);
+): OpeningPrompt | null {
+  const { asked, reads } = currentOpeningStep(opening);
   const waits = (led || reads === Infinity) && isBeingRead(opening, playhead);
   return asked ?? (reducedMotion || waits ? 'next' : null);
 }
 
-/** Whether all of the stage is on screen, and only its words are still read. */
+/** True if the step has finished playing and is only waiting for its text to be read. */
 function isBeingRead(opening: Opening, playhead: Micros): boolean {
   const isComplete = opening.screenMs > 0 && opening.screenMs < Infinity;
-  return isComplete && stageOf(opening).reads > 0 && holdsAt(opening, playhead);
+  return isComplete && currentOpeningStep(opening).reads > 0 && holdsAt(opening, playhead);
 }
 
 export function nudgeOf(opening: Opening): boolean {
-  return stageOf(opening).asked !== null && opening.idleMs >= IDLE_MS;
+  return currentOpeningStep(opening).asked !== null && opening.idleMs >= IDLE_MS;
 }
 
-/** Whether model time stands still: at its gate a stage waits for facts, eyes or a hand. */
+/** True if playback is paused at the gate, waiting for facts, reading time or a user action. */
 export function holdsAt(opening: Opening, playhead: Micros): boolean {
   return playhead >= opening.gate;
 }
 
 /**
- * Whether a cut makes the opening's two sides: Asha's host with one other against Ravi's with two.
- * Anything else would make the next beats' words untrue.
+ * True if the cut leaves Asha's host in a minority of two and Ravi's in the majority. The later narration is only
+ * true for that split.
  */
 export function makesTwoSides(scenario: Scenario, fibres: readonly string[]): boolean {
   const host = (client: string): string =>
@@ -157,9 +157,9 @@ export function makesTwoSides(scenario: Scenario, fibres: readonly string[]): bo
   );
 }
 
-/** Enters stage `index`; its scripted hand acts on the frame at `playhead`. */
+/** Enters step `index` and applies its scripted intervention at `playhead`. */
 function enter(opening: Opening, index: number, playhead: Micros): OpeningStep {
-  const stage = STAGES[index];
+  const stage = OPENING_STEPS[index];
   if (!stage) return { opening, effects: [] };
   const gate = stage.plays === 'same-moment' ? opening.sameMoment : playhead + stage.plays;
   const next: Opening = {
@@ -168,26 +168,30 @@ function enter(opening: Opening, index: number, playhead: Micros): OpeningStep {
     screenMs: 0,
     idleMs: 0,
     extensions: 0,
-    // A hand acts one microsecond after the frame it saw.
+    // An intervention takes effect one microsecond after the displayed frame.
     gate: stage.act ? gate + 1 : gate,
   };
   return { opening: next, effects: stage.act ? [{ kind: 'act', hand: stage.act }] : [] };
 }
 
-/** Undo leads back to where it stands now. */
-function kept(opening: Opening, playhead: Micros): Opening {
+/** Records the current position as an undo checkpoint. */
+function withCheckpoint(opening: Opening, playhead: Micros): Opening {
   const { stage, facts, part, passed } = opening;
   return { ...opening, passed: [...passed, { stage, playhead, facts, part }] };
 }
 
 function afterGesture(opening: Opening, playhead: Micros, effect: OpeningEffect): OpeningStep {
-  // The hand moves the playhead by its microsecond; the next stage plays from there.
+  // An intervention advances the playhead by one microsecond, and the next step starts from there.
   const moved = effect.kind === 'act' || effect.kind === 'repair-all' ? playhead + 1 : playhead;
-  const { opening: next, effects } = enter(kept(opening, playhead), opening.stage + 1, moved);
+  const { opening: next, effects } = enter(
+    withCheckpoint(opening, playhead),
+    opening.stage + 1,
+    moved,
+  );
   return { opening: next, effects: [effect, ...effects] };
 }
 
-function changeRule(opening: Opening, playhead: Micros): OpeningStep {
+function changeMode(opening: Opening, playhead: Micros): OpeningStep {
   const from = opening.askedAt - 1;
   const other: Opening = { ...opening, sameMoment: playhead };
   const step = afterGesture(other, playhead, { kind: 'replay', mode: 'ap', from });
@@ -204,7 +208,7 @@ function cutBy(
     const notice: Notice = { key: 'otherStroke', parameters: {}, action: 'cut-for-me' };
     return { opening: { ...opening, idleMs: 0 }, effects: [{ kind: 'notice', notice }] };
   }
-  const hand: Hand = {
+  const hand: UntimedIntervention = {
     kind: 'cut',
     fibres: [...fibres],
     ...(where && where.length === fibres.length ? { where: [...where] } : {}),
@@ -231,7 +235,7 @@ function goBack(opening: Opening): OpeningStep {
 }
 
 function proceed(opening: Opening, context: OpeningContext): OpeningStep {
-  const stage = stageOf(opening);
+  const stage = currentOpeningStep(opening);
   switch (stage.asked) {
     case 'cut': {
       const island = context.scenario.cuts[0];
@@ -242,7 +246,7 @@ function proceed(opening: Opening, context: OpeningContext): OpeningStep {
     case 'pay':
       return reduceOpening(opening, { kind: 'pay' }, context);
     case 'rule':
-      return changeRule(opening, context.playhead);
+      return changeMode(opening, context.playhead);
     case 'repair':
       return afterGesture(opening, context.playhead, { kind: 'repair-all' });
     case null:
@@ -254,7 +258,7 @@ function proceed(opening: Opening, context: OpeningContext): OpeningStep {
   }
 }
 
-/** A press while nothing is asked: with reduced motion the next hop, else enough was read. */
+/** Handles a press with no prompt: ends the reading time, or shows the next hop under reduced motion. */
 function skipAhead(opening: Opening, context: OpeningContext): OpeningStep {
   if (context.playhead < opening.gate) {
     return { opening, effects: context.reducedMotion ? [{ kind: 'hop' }] : [] };
@@ -267,11 +271,11 @@ function tick(
   event: OpeningEvent & { kind: 'tick' },
   context: OpeningContext,
 ): OpeningStep {
-  const stage = stageOf(opening);
+  const stage = currentOpeningStep(opening);
   const facts = event.slice
-    ? learn(opening.facts, opening.part, context.scenario, event.slice, event.signs)
+    ? updateOpeningFacts(opening.facts, opening.part, context.scenario, event.slice, event.signs)
     : opening.facts;
-  // Words that wait for a fact cannot be read before it.
+  // Reading time starts only once the facts that the text depends on are known.
   const complete =
     opening.screenMs > 0 ||
     !stage.until ||
@@ -286,28 +290,27 @@ function tick(
   if (event.playhead < now.gate || !event.slice) return { opening: now, effects: [] };
   if (stage.until && !stage.until(facts, event.slice) && now.extensions < MOST_EXTENSIONS) {
     const extended = { gate: now.gate + GATE_EXTENSION, extensions: now.extensions + 1 };
-    // Pressed before that was known: the press leads on, and what will be said waits for another.
+    // Pressed before the facts were known: advance one hop, and require another press for the text.
     if (context.reducedMotion && now.screenMs === Infinity) {
       return { opening: { ...now, ...extended, screenMs: 0 }, effects: [{ kind: 'hop' }] };
     }
     return { opening: { ...now, ...extended }, effects: [] };
   }
-  // In front of a hall what is to be read stands until a press, which makes screenMs infinite. With
-  // reduced motion nobody acts without one, either.
+  // In presenter mode, text stays until a press (which sets screenMs to Infinity). With reduced motion, scripted
+  // interventions also wait for a press.
   const led = context.led && stage.reads > 0;
-  const still = context.reducedMotion && (stage.reads > 0 || STAGES[now.stage + 1]?.act);
+  const still = context.reducedMotion && (stage.reads > 0 || OPENING_STEPS[now.stage + 1]?.act);
   const read = now.screenMs >= (still || led ? Infinity : stage.reads);
   if (!read) return { opening: now, effects: [] };
-  return enter(led ? kept(now, event.playhead) : now, now.stage + 1, event.playhead);
+  return enter(led ? withCheckpoint(now, event.playhead) : now, now.stage + 1, event.playhead);
 }
 
-/** One event in, the next state and what is to be done about it out. */
 export function reduceOpening(
   opening: Opening,
   event: OpeningEvent,
   context: OpeningContext,
 ): OpeningStep {
-  const { asked } = stageOf(opening);
+  const { asked } = currentOpeningStep(opening);
   const ignored: OpeningStep = { opening, effects: [] };
   switch (event.kind) {
     case 'tick':
@@ -323,7 +326,7 @@ export function reduceOpening(
       });
     }
     case 'rule':
-      return asked === 'rule' ? changeRule(opening, context.playhead) : ignored;
+      return asked === 'rule' ? changeMode(opening, context.playhead) : ignored;
     case 'repair':
       return asked === 'repair'
         ? afterGesture(opening, context.playhead, { kind: 'repair-all' })
@@ -331,10 +334,10 @@ export function reduceOpening(
     case 'proceed':
       return proceed(opening, context);
     case 'reread':
-      if (stageOf(opening).beat === 'hello') {
+      if (currentOpeningStep(opening).beat === 'hello') {
         return { opening: { ...opening, screenMs: 0 }, effects: [] };
       }
-      // Nobody has done anything yet: what it is about is read in the words that were chosen.
+      // If the user has not acted yet, restart so that the introduction is read in the chosen language.
       return opening.passed.length === 0
         ? { opening: startOpening(), effects: [{ kind: 'go-back', to: CURTAIN, rule: 'first' }] }
         : ignored;

@@ -1,63 +1,66 @@
 /**
- * Our defaults beside the originals', for a run: what it has with ours and what it would have as shipped,
- * each read from what would be executed. Loaded with the model card.
+ * Compares a run's effective settings under our defaults and under the upstream systems' defaults. Lazy-loaded
+ * with the model card.
  */
 import {
   AS_SHIPPED,
-  ORIGINALS,
-  agreementOf,
-  keptAsShipped,
-  modelCard,
+  UPSTREAM_DEFAULTS,
+  quorumAnalysisOf,
+  asShippedExceptions,
+  scenarioModelCard,
   resolveScenario,
-  ruleOf,
+  modePreset,
 } from '../../engine/index.ts';
-import type { Original, OriginalId, Run, ServiceModel } from '../../engine/index.ts';
-import type { Change } from '../state/state.ts';
+import type { Original, UpstreamDefaultId, Run, ServiceModel } from '../../engine/index.ts';
+import type { SettingChange } from '../state/state.ts';
 
-export type { Original, OriginalId } from '../../engine/index.ts';
+export type { Original, UpstreamDefaultId } from '../../engine/index.ts';
 
-export interface Numbers {
+export interface ServiceDefaults {
   readonly model: ServiceModel;
-  /** How many copies a key has, a read asks and a write waits for; null: Raft has no levels. */
+  /** N, R and W. Null for Raft, which has no consistency levels. */
   readonly copies: { readonly n: number; readonly read: number; readonly write: number } | null;
 }
 
-export interface Beside {
+export interface DefaultsComparison {
   readonly service: string;
-  readonly ours: Numbers;
-  readonly shipped: Numbers;
-  /** What there is to compare under its rule. */
+  readonly ours: ServiceDefaults;
+  readonly shipped: ServiceDefaults;
+  /** The upstream defaults that apply in the service's mode. */
   readonly originals: readonly Original[];
-  /** What this system sets itself, either way. */
-  readonly kept: readonly OriginalId[];
+  /** Options that the scenario sets explicitly, so neither default applies. */
+  readonly kept: readonly UpstreamDefaultId[];
 }
 
-/** The run as shipped; null: with ours. */
-export const shippedChange = (on: boolean): Change => ({ path: AS_SHIPPED, value: on || null });
+/** The setting change that turns upstream defaults on or off. */
+export const shippedChange = (on: boolean): SettingChange => ({
+  path: AS_SHIPPED,
+  value: on || null,
+});
 
-function numbersOf(run: Run, on: boolean): readonly Numbers[] {
+function numbersOf(run: Run, on: boolean): readonly ServiceDefaults[] {
   const settings = [...run.settings, { path: AS_SHIPPED, value: on }];
   const resolved = resolveScenario({ ...run, settings });
   if (!resolved.ok) return [];
   const scenario = resolved.value;
-  return modelCard(scenario).services.map((model) => {
-    if (ruleOf(model.mode).numbers === 'none') return { model, copies: null };
+  return scenarioModelCard(scenario).services.map((model) => {
+    if (modePreset(model.mode).numbers === 'none') return { model, copies: null };
     const [key = ''] = Object.keys(scenario.services[model.id]?.initial ?? {});
-    const { copies, read, write } = agreementOf(scenario, model.id, key);
+    const { copies, read, write } = quorumAnalysisOf(scenario, model.id, key);
     return { model, copies: { n: copies.length, read: read.need, write: write.need } };
   });
 }
 
-/** By service. Empty for a run that does not resolve, which the page never holds. */
-export function besideOriginals(run: Run): readonly Beside[] {
+/** One comparison per service. Empty if the run does not resolve, which never happens in the UI. */
+export function compareDefaults(run: Run): readonly DefaultsComparison[] {
   const shipped = numbersOf(run, true);
-  const own = keptAsShipped(run);
+  const own = asShippedExceptions(run);
   return numbersOf(run, false).flatMap((ours, i) => {
     const { id, mode } = ours.model;
     const theirs = shipped[i];
     if (!theirs) return [];
-    const kept = own.flatMap(({ service, original }) => (service === id ? [original] : []));
-    const originals = ORIGINALS.filter(({ modes }) => modes.includes(mode));
-    return { service: id, ours, shipped: theirs, originals, kept: [...new Set(kept)] };
+    const overridden = own.flatMap(({ service, original }) => (service === id ? [original] : []));
+    const originals = UPSTREAM_DEFAULTS.filter(({ modes }) => modes.includes(mode));
+    return { service: id, ours, shipped: theirs, originals, kept: [...new Set(overridden)] };
   });
 }

@@ -2,13 +2,13 @@
  * A system's choices and sliders as settings of a run. The option in force is read from the values of its fields,
  * so it is found however a link spells it: as a strategy, a mode or single settings.
  */
-import { MODES, STRATEGY, isSame } from '../../engine/index.ts';
+import { MODES, STRATEGY, isSameRunPart } from '../../engine/index.ts';
 import type { Mode, Scenario, Setting } from '../../engine/index.ts';
 import { valueAt } from '../../engine/internal.ts';
 import type { SystemRecord, View } from '../../engine/internal.ts';
-import type { Change, State } from '../state/state.ts';
-import { lookedAt } from './looked.ts';
-import { ruleNow } from './main-service.ts';
+import type { SettingChange, State } from '../state/state.ts';
+import { focusOf } from './focus.ts';
+import { currentMode } from './main-service.ts';
 
 export interface Option {
   readonly id: string;
@@ -30,7 +30,7 @@ export interface Control {
 
 export type Chosen = Pick<State, 'run' | 'scenario' | 'mode' | 'slice'>;
 
-const modePath = (scenario: Scenario): string => `services.${lookedAt(scenario).service}.mode`;
+const modePath = (scenario: Scenario): string => `services.${focusOf(scenario).service}.mode`;
 
 const strategyIn = ({ strategies = {} }: Scenario, name: string): readonly Setting[] | undefined =>
   Object.hasOwn(strategies, name) ? strategies[name] : undefined;
@@ -41,7 +41,7 @@ function strategyOf({ run, scenario }: Pick<State, 'run' | 'scenario'>): readonl
 }
 
 export function viewIn({ views = [] }: SystemRecord, scenario: Scenario): View | undefined {
-  const { service, key } = lookedAt(scenario);
+  const { service, key } = focusOf(scenario);
   const own = views.filter((view) => view.service === service);
   return own.find((view) => view.key === key) ?? own[0];
 }
@@ -100,14 +100,14 @@ export function optionInForce(control: Control, state: Chosen): Option | undefin
   const set = [...strategyOf(state), ...run.settings];
   const valueNow = (path: string): unknown => {
     if (path === ofMode)
-      return options.some(({ mode }) => mode) ? ruleNow(state) : valueAt(scenario, path);
+      return options.some(({ mode }) => mode) ? currentMode(state) : valueAt(scenario, path);
     // The resolved scenario lacks the timeline's entries that are switched off.
     const setting = set.findLast((one) => one.path === path);
     return setting?.value ?? valueAt(scenario, path) ?? valueAt(control.base, path);
   };
   const holds = (option: Option, path: string): boolean =>
     // A switch that is not set is off.
-    isSame(valueNow(path) ?? false, valueUnder(control, option, path) ?? false);
+    isSameRunPart(valueNow(path) ?? false, valueUnder(control, option, path) ?? false);
   const paths = pathsOf(control);
   const exact = options.find((option) => paths.every((path) => holds(option, path)));
   if (exact) return exact;
@@ -125,7 +125,7 @@ export function changesTo(
   control: Control,
   option: Option,
   { run, scenario }: Pick<State, 'run' | 'scenario'>,
-): [changes: Change[], mode: Mode | undefined] {
+): [changes: SettingChange[], mode: Mode | undefined] {
   const paths = pathsOf(control);
   const ofMode = modePath(scenario);
   // A run's own mode would override a strategy's.
@@ -137,7 +137,7 @@ export function changesTo(
     ({ path }) => !paths.includes(path) && run.settings.every((own) => own.path !== path),
   );
   const implied = strategyIn(scenario, option.strategy ?? '') ?? [];
-  const own = option.settings.filter((one) => !implied.some((other) => isSame(one, other)));
+  const own = option.settings.filter((one) => !implied.some((other) => isSameRunPart(one, other)));
   const changes = [...paths.map((path) => ({ path, value: null })), ...own].filter(
     ({ path }) => !setsMode || path !== ofMode,
   );

@@ -1,7 +1,7 @@
 /** The entries of a timeline that somebody decided, and the settings that take one back or move it. */
 import { writtenScenario } from '../../engine/index.ts';
 import type { Micros, Run, Scenario } from '../../engine/index.ts';
-import type { Change } from '../state/state.ts';
+import type { SettingChange } from '../state/state.ts';
 
 export type Decision = Scenario['timeline'][number] & { readonly id: string; readonly by: string };
 
@@ -17,7 +17,7 @@ export function decisionsOf(run: Run): Decision[] {
 const DECISION_PATH = /^timeline\.[^.]+\.(at|off)$/;
 
 /** The changes that put all decisions back to what the scenario and its strategy say. */
-export const resetDecisions = ({ settings }: Run): Change[] =>
+export const resetDecisions = ({ settings }: Run): SettingChange[] =>
   settings
     .filter(({ path }) => DECISION_PATH.test(path))
     .map(({ path }) => ({ path, value: null }));
@@ -27,7 +27,7 @@ export function changeDecision(
   run: Run,
   id: string,
   to: { at: Micros } | { off: boolean },
-): Change {
+): SettingChange {
   const path = `timeline.${id}.${'at' in to ? 'at' : 'off'}`;
   const settings = run.settings.filter((setting) => setting.path !== path);
   const { at, off = false } = decisionsOf({ ...run, settings }).find((one) => one.id === id) ?? {};

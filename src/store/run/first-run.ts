@@ -1,20 +1,20 @@
-/** The run that a page begins with. */
+/** Constants of the run that the page starts with. */
 import type { Micros } from '../../engine/index.ts';
 import type { Beat } from '../state/state.ts';
 
 /**
- * Chosen so that the leader sits at BKC, in the north, before the first act, and nothing goes wrong
- * before the cut under any rule. Said in "About this run".
+ * Chosen so that BKC, in the north, leads before the first intervention and nothing fails before the cut in any
+ * mode. Disclosed in "About this run".
  */
 export const OPENING_SEED = 7;
 
-/** Who leads when its curtain rises: the first still shows it before anything was simulated. */
+/** The leader at `CURTAIN`. The static first frame shows it before anything is simulated. */
 export const OPENING_LEADER = 'bkc';
 
-/** The curtain rises once a leader is there; the first second elects it. */
+/** Simulated time at which playback starts. The first second is spent electing a leader. */
 export const CURTAIN: Micros = 1_000_000;
 
 export const OPENING_SCENARIO = 'mumbai';
 
-/** The beats that play before a hand is asked for: what they do without is no part of the first load. */
+/** True for the beats before the first prompt. Only the code they need is in the initial bundle. */
 export const isPrelude = (beat: Beat | null): boolean => beat === 'hello' || beat === 'agree';

@@ -1,4 +1,4 @@
-/** The latest frame of a run, and who draws it. */
+/** Holds a run's latest frame and notifies its renderers. */
 import type { Frame } from '../../worker/run/frame.ts';
 
 type Listener = (frame: Frame) => void;
@@ -7,7 +7,7 @@ export class Frames {
   latest: Frame | null = null;
   private readonly listeners = new Set<Listener>();
 
-  /** Returns the undo. */
+  /** Returns a function that unsubscribes. */
   on(listener: Listener): () => void {
     this.listeners.add(listener);
     return () => this.listeners.delete(listener);
@@ -16,10 +16,10 @@ export class Frames {
   show(frame: Frame): void {
     if (this.latest === frame) return;
     this.latest = frame;
-    this.tell(frame);
+    this.notify(frame);
   }
 
-  tell(frame: Frame): void {
+  notify(frame: Frame): void {
     for (const listener of this.listeners) listener(frame);
   }
 }

@@ -1,11 +1,11 @@
-/** What the screen asks of a scenario itself: its service, its levels, who is cut off from whom. */
-export { blockOf, strandedSites } from '../../engine/index.ts';
+/** Re-exports scenario selectors for the UI: main service, consistency levels and partition groups. */
+export { oneWayCutBlock, strandedSites } from '../../engine/index.ts';
 export {
-  canDecide,
+  hasVoterMajority,
   groupsOf,
   levelsOf,
   mainService,
-  mistakesIn,
+  enabledBugs,
   votesOf,
 } from '../../worker/run/groups.ts';
-export type { Asked } from '../../worker/run/groups.ts';
+export type { QuorumNeed } from '../../worker/run/groups.ts';

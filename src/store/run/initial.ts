@@ -1,16 +1,16 @@
-/** The state before the worker has said anything: the stage, joined, at rest. */
+/** Initial state before the worker has replied: a fully connected, idle scenario. */
 import { ENGINE_REVISION, mumbai } from '../../engine/index.ts';
 import type { Mode, Run, Scenario, SessionStatus } from '../../engine/index.ts';
 import { groupsOf, mainService } from '../../worker/run/groups.ts';
-import { keyOf, lookedAt } from '../../worker/run/looked.ts';
-import type { Tape } from '../../worker/run/messages.ts';
-import type { Meters, Slice } from '../../worker/run/slice-types.ts';
+import { phoneKeyOf, focusOf } from '../../worker/run/focus.ts';
+import type { RunCheckpoint } from '../../worker/run/messages.ts';
+import type { Meters, RunSummary } from '../../worker/run/slice-types.ts';
 import { CURTAIN, OPENING_SCENARIO, OPENING_SEED } from './first-run.ts';
 import { STANDING } from './pace.ts';
-import type { Choices, State } from '../state/state.ts';
+import type { Preferences, State } from '../state/state.ts';
 
-/** A run of a built-in scenario with nothing done to it yet. */
-export function freshRun(scenario: string, seed: number, mode?: Mode): Run {
+/** A run of a built-in scenario with no settings or interventions. */
+export function blankRun(scenario: string, seed: number, mode?: Mode): Run {
   return {
     scenario,
     ...(mode ? { mode } : {}),
@@ -21,9 +21,9 @@ export function freshRun(scenario: string, seed: number, mode?: Mode): Run {
   };
 }
 
-/** The stage of the opening, whole, once somebody leads. */
-export function freshTape(): Tape {
-  const run = freshRun(OPENING_SCENARIO, OPENING_SEED);
+/** The opening's run, with no faults, at the time when a leader has been elected. */
+export function freshCheckpoint(): RunCheckpoint {
+  const run = blankRun(OPENING_SCENARIO, OPENING_SEED);
   return { run, playhead: CURTAIN, frontier: CURTAIN, branches: [], undone: [] };
 }
 
@@ -61,9 +61,9 @@ function restingMeters({ sites, hosts }: Scenario): Meters {
   };
 }
 
-/** What is so before anything happened; the phones know the balance the wallet began with. */
-export function restingSlice(scenario: Scenario): Slice {
-  const looked = lookedAt(scenario);
+/** The run summary before any event. Phones show the wallet's initial balance. */
+export function initialSummary(scenario: Scenario): RunSummary {
+  const focus = focusOf(scenario);
   return {
     time: 0,
     prefixHash: 0,
@@ -89,12 +89,12 @@ export function restingSlice(scenario: Scenario): Slice {
     keepers: mainService(scenario).hosts,
     groups: groupsOf(scenario, [], mainService(scenario).mode),
     phones: scenario.clients.flatMap((client) => {
-      const key = keyOf(scenario, looked, client);
+      const key = phoneKeyOf(scenario, focus, client);
       if (key === null) return [];
       const balance = scenario.services[client.service]?.initial[key] ?? null;
       const phone = { client: client.id, name: client.id, key, balance, shown: null };
-      const told = { toldAt: balance === null ? null : 0, last: null, outOfDateBy: null };
-      return [{ ...phone, ...told, session: UNCHECKED }];
+      const status = { toldAt: balance === null ? null : 0, last: null, outOfDateBy: null };
+      return [{ ...phone, ...status, session: UNCHECKED }];
     }),
     leader: null,
     meters: restingMeters(scenario),
@@ -102,14 +102,19 @@ export function restingSlice(scenario: Scenario): Slice {
   };
 }
 
-/** A run that nobody lent. */
-export const OWN = { title: null, lock: 'none', lesson: null, stopAt: null } as const;
+/** State fields for the user's own run, as opposed to one from a link or a lesson. */
+export const UNSHARED_RUN_STATE = {
+  title: null,
+  lock: 'none',
+  lesson: null,
+  stopAt: null,
+} as const;
 
 export function initialState(
-  saved: Omit<Choices, 'reducedMotion' | 'led'>,
+  saved: Omit<Preferences, 'reducedMotion' | 'led'>,
   reducedMotion: boolean,
 ): State {
-  // The opening's stage by itself: the other built-in ones come with the links that name them.
+  // Import only the opening's scenario; the other built-ins are lazy-loaded with the link code.
   const scenario = mumbai;
   return {
     language: saved.language,
@@ -122,7 +127,7 @@ export function initialState(
     showOtherMode: saved.showOtherMode,
     otherMode: null,
     replayed: null,
-    run: freshRun(OPENING_SCENARIO, OPENING_SEED),
+    run: blankRun(OPENING_SCENARIO, OPENING_SEED),
     scenario,
     mode: mainService(scenario).mode,
     beat: null,
@@ -132,7 +137,7 @@ export function initialState(
     playing: true,
     playhead: 0,
     speed: STANDING.speed,
-    slice: restingSlice(scenario),
+    slice: initialSummary(scenario),
     rewinding: false,
     replaying: null,
     reached: 0,
@@ -144,7 +149,7 @@ export function initialState(
     lanes: [],
     frontier: 0,
     travels: null,
-    ...OWN,
+    ...UNSHARED_RUN_STATE,
     embedded: false,
     notice: null,
     panel: null,

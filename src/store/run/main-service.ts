@@ -1,49 +1,49 @@
-/** The service the screen is about, and where its own settings speak against its rule. */
-import { resolveService, ruleOf } from '../../engine/index.ts';
+/** Selectors for the focused service, its mode, and settings that override the mode's preset. */
+import { resolveService, modePreset } from '../../engine/index.ts';
 import type { Mode, Run, Scenario, ServiceSettings } from '../../engine/index.ts';
 import type { State } from '../state/state.ts';
-import { lookedAt } from './looked.ts';
-import type { RuleField } from './tuning.ts';
+import { focusOf } from './focus.ts';
+import type { ModeField } from './tuning.ts';
 
-export { MODES, isAsShipped, ruleOf } from '../../engine/index.ts';
+export { MODES, isAsShipped, modePreset } from '../../engine/index.ts';
 
-/** Whether people choose its numbers. */
-export const isTuned = (mode: Mode): boolean => ruleOf(mode).numbers === 'chosen';
-/** Whether a majority decides. */
-export const isVoted = (mode: Mode): boolean => ruleOf(mode).agreesBy === 'log';
+/** True if the user chooses the mode's consistency levels. */
+export const isTuned = (mode: Mode): boolean => modePreset(mode).numbers === 'chosen';
+/** True if the mode uses majority consensus. */
+export const isVoted = (mode: Mode): boolean => modePreset(mode).agreesBy === 'log';
 
-/** The one that is looked at. */
+/** The focused service. */
 export function mainServiceOf(scenario: Scenario): {
   readonly id: string;
   readonly settings: ServiceSettings;
 } {
-  const { service: id, settings } = lookedAt(scenario);
+  const { service: id, settings } = focusOf(scenario);
   return { id, settings };
 }
 
-/** The rule that the opening asks for: its other half is shown under it. */
-export const ASKED_FOR: Mode = 'ap';
+/** The mode that the opening prompts for and plays its second half in. */
+export const OPENING_SECOND_MODE: Mode = 'ap';
 
-/** The rule in force at the moment on screen: the run's, unless a hand has switched it since. */
-export const ruleNow = ({ mode, slice }: Pick<State, 'mode' | 'slice'>): Mode =>
+/** The mode at the playhead: the run's own, unless an intervention has switched it. */
+export const currentMode = ({ mode, slice }: Pick<State, 'mode' | 'slice'>): Mode =>
   slice.switched ?? mode;
 
-/** The same cuts and taps without a switch of the rule on the way: it would undo the choice of one. */
+/** The run without mid-run mode switches, which would override a newly chosen mode. */
 export const unswitched = (run: Run): Run => ({
   ...run,
   interventions: run.interventions.filter(({ kind }) => kind !== 'switch'),
 });
 
-/** The service's own levels that keep this rule from being what it says, e.g. a write of ALL. */
-export function overridden(scenario: Scenario): readonly RuleField[] {
+/** The service settings that deviate from the mode's fixed preset, such as a write level of ALL. */
+export function overridden(scenario: Scenario): readonly ModeField[] {
   const { id, settings } = mainServiceOf(scenario);
   const { mode, hosts, initial } = settings;
-  if (ruleOf(mode).numbers !== 'fixed') return [];
+  if (modePreset(mode).numbers !== 'fixed') return [];
   const own = resolveService(id, settings);
   const preset = resolveService(id, { mode, hosts, initial });
   return (['read', 'write', 'quorum'] as const).filter((field) => own[field] !== preset[field]);
 }
 
-/** Whether a rule has numbers to be told: somebody sets them, or the service's own override it. */
+/** True if the mode's levels should be shown: they are user-chosen or overridden by the service. */
 export const hasNumbers = (scenario: Scenario, mode: Mode): boolean =>
-  isTuned(mode) || (ruleOf(mode).numbers === 'fixed' && overridden(scenario).length > 0);
+  isTuned(mode) || (modePreset(mode).numbers === 'fixed' && overridden(scenario).length > 0);

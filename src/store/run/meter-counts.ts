@@ -1,22 +1,22 @@
-/** Requests by place and replica, counted as the history grows. */
+/** Requests by site and replica, counted incrementally as the history grows. */
 import type { ClientId, Micros, OperationRecord } from '../../engine/index.ts';
-import type { Slice } from '../../worker/run/slice-types.ts';
-import { isAnswered, leadingViolation, outcomesOf, witnessesOf } from './recounts.ts';
+import type { RunSummary } from '../../worker/run/slice-types.ts';
+import { isAnsweredOperation, leadingViolation, outcomesOf, witnessesOf } from './recounts.ts';
 import { RunningCount } from './running-count.ts';
 
-/** Operations with an outcome that were asked from one place, of one copy. */
-export interface Asked extends Pick<OperationRecord, 'place' | 'service' | 'replica'> {
-  /** Position of the first. */
+/** Counts of completed operations from one site to one replica. */
+export interface RequestCounts extends Pick<OperationRecord, 'place' | 'service' | 'replica'> {
+  /** History index of the first such operation. */
   first: number;
-  /** Null: more than one. */
+  /** The client, or null if there were several. */
   client: ClientId | null;
   answered: number;
   closed: number;
 }
 
-class Askers {
+class RequestCounter {
   readonly since: Micros;
-  readonly byPlace: (Asked[] | undefined)[] = [];
+  readonly byPlace: (RequestCounts[] | undefined)[] = [];
 
   constructor(since: Micros) {
     this.since = since;
@@ -26,39 +26,39 @@ class Askers {
     if (one.invokedAt < this.since) return;
     const { place, service, replica, client } = one;
     const here = (this.byPlace[place] ??= []);
-    let asked = here.find((each) => each.replica === replica && each.service === service);
-    if (!asked)
+    let counts = here.find((each) => each.replica === replica && each.service === service);
+    if (!counts)
       here.push(
-        (asked = { place, service, replica, first: position, client, answered: 0, closed: 0 }),
+        (counts = { place, service, replica, first: position, client, answered: 0, closed: 0 }),
       );
-    asked.first = Math.min(asked.first, position);
-    if (asked.client !== client) asked.client = null;
-    if (isAnswered(one)) asked.answered++;
-    asked.closed++;
+    counts.first = Math.min(counts.first, position);
+    if (counts.client !== client) counts.client = null;
+    if (isAnsweredOperation(one)) counts.answered++;
+    counts.closed++;
   }
 }
 
-/** Apart, so that neither begins again when a cut ends or a panel asks for the other. */
-const [always, lately] = [new RunningCount<Askers>(), new RunningCount<Askers>()];
+/** Two separate counters, so that switching between all-time and since-cut counts restarts neither. */
+const [always, lately] = [new RunningCount<RequestCounter>(), new RunningCount<RequestCounter>()];
 
-/** Of those asked since the last open cut, or of all; in the order of their first. */
-export function askedSinceCut({
+/** Counts since the active cut began (all-time if there is none), in order of first operation. */
+export function requestsSinceCut({
   operations,
   cutSince,
-}: Pick<Slice, 'operations' | 'cutSince'>): readonly Readonly<Asked>[] {
+}: Pick<RunSummary, 'operations' | 'cutSince'>): readonly Readonly<RequestCounts>[] {
   const since = cutSince ?? 0;
   const { byPlace } = (since === 0 ? always : lately).of(
     operations,
-    () => new Askers(since),
-    (askers) => askers.since === since,
+    () => new RequestCounter(since),
+    (counter) => counter.since === since,
   );
   return byPlace
-    .flatMap((here) => here?.map((asked) => ({ ...asked })) ?? [])
+    .flatMap((here) => here?.map((counts) => ({ ...counts })) ?? [])
     .toSorted((a, b) => a.first - b.first);
 }
 
-/** For a slice that is not on screen yet: once it is, little is left to count. */
-export function countAhead(slice: Slice): void {
+/** Warms the counters for a prefetched summary, so that little is left to count when it is shown. */
+export function countAhead(slice: RunSummary): void {
   outcomesOf(slice.operations);
   const violation = leadingViolation(slice);
   if (violation) witnessesOf(violation, slice.operations);

@@ -1,3 +1,3 @@
-/** The dashboard's figures, for the screen. */
+/** Re-exports the dashboard metrics for the UI. */
 export { latestPartition, overall, worstPlace } from '../../engine/index.ts';
 export { metricsOf } from '../../worker/run/metrics.ts';

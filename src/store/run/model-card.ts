@@ -1,2 +1,2 @@
-/** The model card by a door of its own: whoever never opens it does not fetch it. */
-export { modelCard } from '../../engine/index.ts';
+/** A separate entry point, so that the model card can be lazy-loaded. */
+export { scenarioModelCard } from '../../engine/index.ts';

@@ -1,12 +1,12 @@
-/** The way back from a look at the moment that shows how a contradiction came about (ui/proof). */
+/** Returns from viewing the past moment that explains a violation (ui/proof). */
 import type { StoreApi } from 'zustand/vanilla';
 import type { Micros } from '../../engine/index.ts';
-import { handFactor } from './pace.ts';
-import type { Session } from './session.ts';
+import { slowMotionFactor } from './pace.ts';
+import type { RunSession } from './session.ts';
 import type { State } from '../state/state.ts';
 
-/** Whether somebody was looking at a moment, and is brought back. */
-export function leaveMoment(store: StoreApi<State>, session: Session): boolean {
+/** Returns to the previous playhead. False if no past moment was being viewed. */
+export function leaveMoment(store: StoreApi<State>, session: RunSession): boolean {
   const { moment, cameFrom } = store.getState();
   if (!moment) return false;
   store.setState({ moment: null, cameFrom: null, playing: moment.resume });
@@ -16,20 +16,20 @@ export function leaveMoment(store: StoreApi<State>, session: Session): boolean {
 
 const NO_WAY_BACK = { moment: null, cameFrom: null } as const;
 
-/** The moment to go back to belongs to a future; with the run another one begins. */
+/** Clears the return point when the run changes, since it belongs to the old branch. */
 export function forgetWithRun(store: StoreApi<State>): void {
   store.subscribe((now, before) => {
     if (now.run !== before.run && now.cameFrom !== null) store.setState(NO_WAY_BACK);
   });
 }
 
-/** Whoever played on from a look is back where he came from. */
+/** Clears the return point once playback has reached it again. */
 export const backAt = ({ moment, cameFrom }: State, playhead: Micros): Partial<State> =>
   moment !== null && cameFrom !== null && playhead >= cameFrom ? NO_WAY_BACK : {};
 
-/** A tenth of a second of slow motion on or back, and holds there: a fifth of a hop. */
-export function stepBy(store: StoreApi<State>, session: Session, direction: 1 | -1): void {
-  const micros = handFactor(store.getState().scenario) * 100_000;
+/** Pauses and steps forward or back by 0.1 s of slow motion, a fifth of a message hop. */
+export function stepBy(store: StoreApi<State>, session: RunSession, direction: 1 | -1): void {
+  const micros = slowMotionFactor(store.getState().scenario) * 100_000;
   store.setState({ playing: false });
   session.seek(session.playhead + direction * micros);
 }

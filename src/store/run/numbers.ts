@@ -1,22 +1,22 @@
-/** The numbers that a hand can set, as a run has them. */
+/** The values of a run that the user can tune. */
 import { resolveScenario } from '../../engine/index.ts';
 import type { Run } from '../../engine/index.ts';
 import { levelsOf } from '../../worker/run/groups.ts';
 import { mainServiceOf } from './main-service.ts';
 
-export interface Numbers {
-  /** How many copies a write waits for, and a read asks. */
+export interface TunableValues {
+  /** The read and write quorum sizes. */
   readonly levels: ReturnType<typeof levelsOf>;
   readonly customers: number;
 }
 
-/** They are asked for whenever the line of time grows; a run never changes. */
-const known = new WeakMap<Run, Numbers>();
+/** Cached per run, which is immutable, because every timeline update asks for them. */
+const known = new WeakMap<Run, TunableValues>();
 
-/** Null for a run that does not resolve, which the page never holds. */
-export function numbersOf(run: Run): Numbers | null {
-  const kept = known.get(run);
-  if (kept) return kept;
+/** Returns null if the run does not resolve, which never happens in the UI. */
+export function tunableValues(run: Run): TunableValues | null {
+  const cached = known.get(run);
+  if (cached) return cached;
   const resolved = resolveScenario(run);
   if (!resolved.ok) return null;
   const { value } = resolved;

@@ -1,46 +1,46 @@
 /**
- * How fast model time runs. Auto shows an operation somebody touched hop by hop, slows after a cut, a repair
- * or another rule unless the dashboard is counting traffic, shortens waits, and brakes before the next hop rather than on it. It only ever reads what
- * the worker already simulated.
+ * Playback speed. Auto shows the user's operations hop by hop, slows down after a cut, repair or mode change
+ * (unless the dashboard is counting traffic), shortens waits, and brakes ahead of the next hop. It only reads what
+ * the worker has already simulated.
  */
-import type { Intervention, Latency, Micros, Run, Scenario } from '../../engine/index.ts';
+import type { Intervention, LatencySpec, Micros, Run, Scenario } from '../../engine/index.ts';
 import type { Outlook } from '../../worker/run/messages.ts';
-import { lookedAt } from './looked.ts';
+import { focusOf } from './focus.ts';
 import type { Speed } from '../state/state.ts';
 
-/** One median hop takes this long on screen while a touched operation is on its way. */
+/** Real seconds that a median hop takes while one of the user's operations is in flight. */
 const HOP_SECONDS = 0.5;
 const AFTERMATH_FACTOR = 1 / 4;
 const AFTERMATH: Micros = 1_000_000;
 const LONGEST_WAIT_SECONDS = 2.5;
 const PATIENT_FACTOR = 2;
 const RAMP_MS = 300;
-/** Braking: this many screen seconds before a hop the factor begins to fall. */
+/** Real seconds before a hop at which playback starts to slow down. */
 const BRAKE_SECONDS = 0.15;
 
 export interface Pace {
-  /** What the chip says: where the factor stands or is ramping to. */
+  /** The speed shown in the UI: the target that `factor` is at or ramping to. */
   readonly speed: Speed;
-  /** Model seconds per screen second at this instant. */
+  /** Current speed in simulated seconds per real second. */
   readonly factor: number;
-  /** The wait being shortened: its end, and the one factor that lasts until then. */
+  /** The idle period being fast-forwarded: its end and the constant speed used until then. */
   readonly wait: { readonly until: Micros; readonly factor: number } | null;
 }
 
 export interface PaceInput extends Tempo {
   readonly playhead: Micros;
   readonly outlook: Outlook | null;
-  /** Last cut, repair or change of rule at or before the playhead. */
+  /** Time of the last cut, repair or mode change at or before the playhead. */
   readonly changedAt: Micros | null;
 }
 
-/** What a scenario alone says of its pace. */
+/** Pacing parameters derived from the scenario alone. */
 export interface Tempo {
-  /** The factor at which a median hop takes half a second. */
+  /** The speed at which a median hop takes half a second. */
   readonly handFactor: number;
-  /** Customers act by themselves: between two moments something happens all the time. */
+  /** True if clients have workloads, so there are no idle periods. */
   readonly busy: boolean;
-  /** Services wait for each other for seconds: longer than the worker looks ahead, or anybody watches slowly. */
+  /** True if services wait on each other for seconds: beyond the lookahead, and too long for slow motion. */
   readonly patient?: boolean;
 }
 
@@ -50,8 +50,8 @@ export const STANDING: Pace = {
   wait: null,
 };
 
-/** What a leg typically takes. */
-export function typicalLatency(latency: Latency): Micros {
+/** Median latency. For a mixture, that of its heaviest component. */
+export function typicalLatency(latency: LatencySpec): Micros {
   switch (latency.kind) {
     case 'constant':
       return latency.micros;
@@ -69,11 +69,11 @@ export function typicalLatency(latency: Latency): Micros {
   }
 }
 
-/** What takes less than this share of the longest hop is wiring within a place. */
+/** Links faster than this fraction of the slowest count as local wiring, not as hops. */
 const WIRING = 0.1;
 
-/** Model seconds per screen second that show a median hop in half a second, as a round 1/n. */
-export function handFactor(scenario: Scenario): number {
+/** The speed, rounded to 1/n, at which a median hop takes half a real second. */
+export function slowMotionFactor(scenario: Scenario): number {
   const all = scenario.fibres.map((fibre) => typicalLatency(fibre.latency)).sort((a, b) => a - b);
   const hops = all.filter((micros) => micros >= WIRING * (all.at(-1) ?? 0));
   const median = hops[Math.floor(hops.length / 2)] ?? 20_000;
@@ -83,22 +83,26 @@ export function handFactor(scenario: Scenario): number {
 }
 
 export const tempoOf = (scenario: Scenario): Tempo => ({
-  handFactor: handFactor(scenario),
+  handFactor: slowMotionFactor(scenario),
   busy: scenario.clients.some(({ workload }) => workload !== undefined),
-  patient: lookedAt(scenario).isFlow || lookedAt(scenario).isBilled,
+  patient: focusOf(scenario).isFlow || focusOf(scenario).hasFrontServices,
 });
 
-/** The rule with its numbers: a run under another one is looked at slowly for a while. */
-export const numberedRule = ({ mode, settings }: Run): string => JSON.stringify([mode, settings]);
+/** A key for the run's mode and settings. Playback slows briefly when it changes. */
+export const modeAndSettingsKey = ({ mode, settings }: Run): string =>
+  JSON.stringify([mode, settings]);
 
-/** The last moment the network or the rule changed, or null. */
-export function lastChange(acts: readonly Intervention[], playhead: Micros): Micros | null {
-  return acts
-    .filter((act) => act.kind !== 'invoke' && act.at <= playhead)
-    .reduce<Micros | null>((last, act) => Math.max(last ?? 0, act.at), null);
+/** Time of the last intervention other than a request, up to the playhead, or null. */
+export function lastChange(
+  interventions: readonly Intervention[],
+  playhead: Micros,
+): Micros | null {
+  return interventions
+    .filter((intervention) => intervention.kind !== 'invoke' && intervention.at <= playhead)
+    .reduce<Micros | null>((last, intervention) => Math.max(last ?? 0, intervention.at), null);
 }
 
-/** What Auto wants before ramps, waits and brakes. */
+/** Auto's base speed, before ramping, fast-forwarding and braking. */
 function wanted(input: PaceInput): Pick<Speed, 'factor' | 'because'> {
   const { outlook, changedAt, playhead } = input;
   if (input.patient && !input.busy && outlook?.handOpen && !outlook.handMoves) {
@@ -113,7 +117,10 @@ function wanted(input: PaceInput): Pick<Speed, 'factor' | 'because'> {
   return { factor: 1, because: 'calm' };
 }
 
-/** A wait at `factor` that would bore: fixed when it begins, else it would shrink for ever. */
+/**
+ * Fast-forwards a wait that would be too long at `factor`. The speed is fixed at the start, or the wait would
+ * never end.
+ */
 function shorten(pace: Pace, input: PaceInput, factor: number): Pace['wait'] {
   const { outlook, playhead } = input;
   if (!outlook || outlook.handMoves || input.busy) return null;
@@ -126,7 +133,7 @@ function shorten(pace: Pace, input: PaceInput, factor: number): Pace['wait'] {
   return needed > factor ? { until, factor: needed } : null;
 }
 
-/** Auto's next step after `elapsedMs` on screen. A chosen speed stays as it is. */
+/** Updates the pace after `elapsedMs` of real time. A manually chosen speed is unchanged. */
 export function nextPace(pace: Pace, input: PaceInput, elapsedMs: number): Pace {
   if (!pace.speed.auto) return { ...pace, factor: pace.speed.factor };
   const base = wanted(input);
@@ -134,7 +141,7 @@ export function nextPace(pace: Pace, input: PaceInput, elapsedMs: number): Pace 
   const target = wait ? wait.factor : base.factor;
   const because = wait ? 'wait' : base.because;
   const nextHand = input.outlook?.nextHand ?? null;
-  // Speeding up ramps; slowing down follows the brake, and is at once when a hand has just acted.
+  // Speeding up is gradual. Slowing down follows the brake, or is immediate after an intervention.
   const step = (Math.log(25) * elapsedMs) / RAMP_MS;
   const ramped = Math.min(target, pace.factor * Math.exp(step));
   const brake = nextHand === null ? Infinity : (nextHand - input.playhead) / 1e6 / BRAKE_SECONDS;

@@ -1,23 +1,23 @@
-/** How far model time goes in the screen time that has passed (pace.ts has the rules). */
+/** Converts elapsed real time to simulated time, using the rules in pace.ts. */
 import { LIMITS } from '../../engine/index.ts';
 import type { Intervention, Micros, Run, Scenario } from '../../engine/index.ts';
 import type { Outlook } from '../../worker/run/messages.ts';
-import { STANDING, lastChange, nextPace, numberedRule, tempoOf } from './pace.ts';
+import { STANDING, lastChange, nextPace, modeAndSettingsKey, tempoOf } from './pace.ts';
 import type { Pace, Tempo } from './pace.ts';
 import type { Speed } from '../state/state.ts';
 
-/** A run is shown this far and no further: memory is finite. */
+/** Maximum playable time, which bounds memory use. */
 export const RUN_END: Micros = LIMITS.played;
-/** Longer gaps between two ticks are a hidden tab or a hiccup: time stood still. */
+/** A longer gap between ticks means a hidden tab or a stall, and does not advance playback. */
 export const GAP_MS = 500;
-/** Least model time of a step: about one hop between two places of Mumbai. */
+/** Minimum simulated time per step: about one hop between two Mumbai sites. */
 const STEP: Micros = 18_000;
 
-/** What starts within one hop of a message is one step for the eye. */
+/** Target of the next step. Events less than one hop apart are shown as a single step. */
 export const hopTo = (next: Micros, playhead: Micros, gate: Micros): Micros =>
   Math.min(gate, Math.max(next, playhead + STEP));
 
-/** At most this much screen time is made up for after a slow frame. */
+/** Maximum real time to catch up on after a slow frame. */
 const OWED_MS = 100;
 
 interface Here {
@@ -45,9 +45,10 @@ export class Pacing {
         : { speed: { auto: false, factor, because: 'chosen' }, factor, wait: null };
   }
 
-  /** Another run takes the place of the one before: under another rule it is looked at slowly. */
+  /** Call when the run is replaced. A change of mode or settings slows playback briefly. */
   load(before: Run | null, run: Run, playhead: Micros): void {
-    this.ruleChangedAt = before && numberedRule(before) !== numberedRule(run) ? playhead : null;
+    this.ruleChangedAt =
+      before && modeAndSettingsKey(before) !== modeAndSettingsKey(run) ? playhead : null;
   }
 
   stopWaiting(): void {
@@ -62,14 +63,14 @@ export class Pacing {
     this.owedMs = 0;
   }
 
-  /** Model time for the screen time owed, from this moment on. */
+  /** The simulated time to advance for the accumulated real time. */
   advance({ playhead, scenario, interventions, outlook, inLesson }: Here): Micros {
     const change = lastChange([...scenario.timeline, ...interventions], playhead);
     const { ruleChangedAt } = this;
     const latest = ruleChangedAt === null ? change : Math.max(change ?? 0, ruleChangedAt);
-    // Asked for every frame; another scenario comes seldom.
+    // Cached, because this runs every frame and the scenario rarely changes.
     if (this.tempo?.of !== scenario) this.tempo = { of: scenario, ...tempoOf(scenario) };
-    // With traffic a change shows on the dashboard, which slow motion would keep short of requests.
+    // With traffic, skip the slow motion after a change, which would starve the dashboard of requests.
     const hasTraffic = this.tempo.busy && scenario.crowd !== undefined;
     const changedAt = hasTraffic && !inLesson ? null : latest;
     this.pace = nextPace(this.pace, { playhead, outlook, changedAt, ...this.tempo }, this.owedMs);

@@ -1,14 +1,14 @@
-/** What the board and the map want to know of every slice, however long its history is. */
+/** Incremental history statistics that the dashboard and the map need on every update. */
 import type { FoundViolation, OperationRecord } from '../../engine/index.ts';
-import type { Slice } from '../../worker/run/slice-types.ts';
+import type { RunSummary } from '../../worker/run/slice-types.ts';
 import { RunningCount } from './running-count.ts';
 
 type Operations = readonly OperationRecord[];
 
-export const isAnswered = ({ outcome }: OperationRecord): boolean =>
+export const isAnsweredOperation = ({ outcome }: OperationRecord): boolean =>
   outcome === 'ok' || outcome === 'declined';
 
-/** Of the operations that have an outcome. */
+/** Counts of completed operations. */
 export interface Outcomes {
   readonly closed: number;
   readonly answered: number;
@@ -17,7 +17,7 @@ export interface Outcomes {
 
 class Recount {
   readonly outcomes = { closed: 0, answered: 0, unknown: 0 };
-  /** Positions. */
+  /** History indexes of the user's operations. */
   readonly hands: number[] = [];
 
   began({ byHand }: OperationRecord, position: number): void {
@@ -26,7 +26,7 @@ class Recount {
 
   closed(one: OperationRecord): void {
     this.outcomes.closed++;
-    if (isAnswered(one)) this.outcomes.answered++;
+    if (isAnsweredOperation(one)) this.outcomes.answered++;
     if (one.outcome === 'unknown') this.outcomes.unknown++;
   }
 }
@@ -38,25 +38,25 @@ export const outcomesOf = (operations: Operations): Outcomes => ({
   ...recountOf(operations).outcomes,
 });
 
-export const madeByHand = (operations: Operations): Operations =>
+export const userOperations = (operations: Operations): Operations =>
   recountOf(operations).hands.map((position) => operations[position]!);
 
 /**
- * The violation to tell of: the latest that the user's own phones caused, else the first since the
- * network last changed, else the run's first.
+ * The violation to highlight: the latest caused by the user's phones, else the first since the last network
+ * change, else the run's first.
  */
 export function leadingViolation({
   violations,
   operations,
   periods,
-}: Pick<Slice, 'violations' | 'operations' | 'periods'>): FoundViolation | undefined {
-  const own = new Set(violations.length > 1 ? madeByHand(operations).map(({ id }) => id) : []);
+}: Pick<RunSummary, 'violations' | 'operations' | 'periods'>): FoundViolation | undefined {
+  const own = new Set(violations.length > 1 ? userOperations(operations).map(({ id }) => id) : []);
   const { since } = periods.at(-1)!;
   const caused = own.size > 0 ? violations.findLast(({ blame }) => own.has(blame)) : undefined;
   return caused ?? violations.find(({ time }) => time >= since) ?? violations[0];
 }
 
-/** Finds those that a contradiction names, and those that saw one of its versions or what its culprit saw. */
+/** Finds the operations that a violation names, and those that saw one of its versions or the blamed operation's. */
 class Witnesses {
   readonly violation: FoundViolation;
   readonly positions = new Set<number>();
@@ -82,7 +82,7 @@ class Witnesses {
 
 const witnesses = new RunningCount<Witnesses>();
 
-/** All that the sentence of a contradiction draws on, in the order of the history. */
+/** The operations needed to describe a violation, in history order. */
 export function witnessesOf(violation: FoundViolation, operations: Operations): Operations {
   const { positions } = witnesses.of(
     operations,

@@ -1,23 +1,23 @@
-/** What a cut that isolates nobody did to the routes, for its message. */
+/** Builds the notice for a cut that reroutes traffic without causing a partition. */
 import type { Micros, Scenario } from '../../engine/index.ts';
 import { groupsOf } from '../../worker/run/groups.ts';
 import { typicalLatency } from './pace.ts';
 import type { Notice } from '../state/state.ts';
 
-interface Way {
+interface Route {
   readonly sites: readonly string[];
   readonly micros: Micros;
 }
 
-/** The quickest way between two sites over whole fibres, or null. */
+/** The fastest route between two sites over uncut links, or null. */
 function quickest(
   scenario: Scenario,
   cut: ReadonlySet<string>,
   from: string,
   to: string,
-): Way | null {
-  const best = new Map<string, Way>([[from, { sites: [from], micros: 0 }]]);
-  // Bellman-Ford: as many rounds as sites, and a scenario has few.
+): Route | null {
+  const best = new Map<string, Route>([[from, { sites: [from], micros: 0 }]]);
+  // Bellman-Ford, with one round per site; scenarios have few sites.
   for (let round = 1; round < scenario.sites.length; round++) {
     for (const fibre of scenario.fibres) {
       if (cut.has(fibre.id)) continue;
@@ -25,11 +25,11 @@ function quickest(
         [fibre.a, fibre.b],
         [fibre.b, fibre.a],
       ] as const) {
-        const way = best.get(here);
-        if (!way) continue;
-        const micros = way.micros + typicalLatency(fibre.latency);
+        const route = best.get(here);
+        if (!route) continue;
+        const micros = route.micros + typicalLatency(fibre.latency);
         if (micros < (best.get(there)?.micros ?? Infinity)) {
-          best.set(there, { sites: [...way.sites, there], micros });
+          best.set(there, { sites: [...route.sites, there], micros });
         }
       }
     }
@@ -37,7 +37,7 @@ function quickest(
   return best.get(to) ?? null;
 }
 
-/** The one fibre that would complete a named cut, and the side it would let go. */
+/** The single link that would complete a named cut, and the side that it would cut off. */
 function oneMore(
   scenario: Scenario,
   cut: ReadonlySet<string>,
@@ -51,7 +51,7 @@ function oneMore(
   return null;
 }
 
-/** The message for fibres just cut, or null when the cut parted somebody or slowed nobody. */
+/** The notice for the links just cut. Null if the cut caused a partition or no detour. */
 export function rerouteNotice(
   scenario: Scenario,
   before: readonly string[],

@@ -1,71 +1,71 @@
 /**
- * A run as its worker tells of it: the latest frame, what lies ahead of it, and what comes beside frames. The
- * session drives one through time; each run beside that follows with another.
+ * Main-thread view of a worker's run: the latest frame, the lookahead, and state sent alongside frames. The
+ * session drives one, and each compared run has its own.
  */
 import { EngineClient } from '../../worker/run/client.ts';
-import type { Heard } from '../../worker/run/heard.ts';
-import type { OpenLine } from '../../worker/run/line.ts';
+import type { EngineListener } from '../../worker/run/listener.ts';
+import type { OpenChannel } from '../../worker/run/channel.ts';
 import type { Micros, Run, Scenario } from '../../engine/index.ts';
 import type { Frame } from '../../worker/run/frame.ts';
 import type { Outlook } from '../../worker/run/messages.ts';
-import type { Slice, State } from '../state/state.ts';
+import type { RunSummary, State } from '../state/state.ts';
 import { Frames } from './frames.ts';
-import { Way } from './way.ts';
+import { PendingSeek } from './pending-seek.ts';
 
 export interface ViewPorts extends Pick<
-  Heard,
+  EngineListener,
   'onLoaded' | 'onActed' | 'onFound' | 'onReplaced' | 'onRunFailed' | 'onTrouble'
 > {
-  /** One to be shown; `ended`: the way that it ends, with all that has waited for it. */
-  readonly onFrame: (frame: Frame, ended: Way | null) => void;
-  /** `Way.replayed` is new. */
+  /** Called with each frame to show. `ended` is the seek that it completes, with the state held meanwhile. */
+  readonly onFrame: (frame: Frame, ended: PendingSeek | null) => void;
+  /** Called when the pending seek's `replayed` metrics change. */
   readonly onProgress?: () => void;
 }
 
-/** A slice, the run that it was taken of, and what was looked at. */
+/** A run summary, with the run and the focus that it describes. */
 export interface SliceOfRun {
   readonly run: Run;
   readonly shown: Scenario['shown'] | null;
-  readonly slice: Slice;
+  readonly slice: RunSummary;
 }
 
 export class RunView {
-  /** Another takes its place where that one has prefetched the run. */
+  /** Swapped for another client when that one has prefetched the run. */
   client: EngineClient;
-  readonly heard: Heard;
+  readonly heard: EngineListener;
   readonly frames = new Frames();
-  /** Null while what lies ahead is not known. */
+  /** The lookahead, or null while unknown. */
   outlook: Outlook | null = null;
-  /** The moment of which everything has been told; -1 = there is none. */
+  /** The time for which all state has been received; -1 if none. */
   settledAt: Micros = -1;
-  /** The frame was taken before the last act, undo or redo: its hash is of another run. */
+  /** True if the frame predates the last intervention, undo or redo, so its hash is stale. */
   outdated = false;
-  /** To a moment that is not on screen yet. */
-  way: Way | null = null;
-  /** How far the run is simulated on that way. */
+  /** The pending seek, or null. */
+  way: PendingSeek | null = null;
+  /** How far the pending seek has been simulated. */
   reached: Micros = 0;
-  /** The last slice heard, whether or not it is on screen yet. */
+  /** The last summary received, even if it is not on screen yet. */
   latest: SliceOfRun | null = null;
-  /** Heard since it was last taken; null: nothing. */
+  /** State received since the last `takeNews`, or null. */
   private news: Partial<State> | null = null;
   private readonly ports: ViewPorts;
 
-  /** `isOwn`: the page's own run has an understudy where it would take long to come back. */
-  constructor(openLine: OpenLine, ports: ViewPorts, isOwn = false) {
+  /** `isOwn` is true for the main run, which gets a standby worker if recovery by replay would be slow. */
+  constructor(openLine: OpenChannel, ports: ViewPorts, isOwn = false) {
     this.ports = ports;
     this.heard = {
       ...ports,
       onFrame: (frame, outlook, settled) => this.hearFrame(frame, outlook, settled),
       onSlice: (slice) => {
-        const { tape, looked, frameOvertaken } = this.client;
-        this.latest = tape && !frameOvertaken ? { run: tape.run, shown: looked, slice } : null;
+        const { tape, focus, frameOvertaken } = this.client;
+        this.latest = tape && !frameOvertaken ? { run: tape.run, shown: focus, slice } : null;
         this.hear({ slice });
       },
       onFeed: (feed) => this.hear({ feed }),
       onInside: (inside) => this.hear({ inside }),
       onReached: (time, metrics) => {
         this.reached = time;
-        // On the way to a later moment of the run on screen, the charts are still true.
+        // A plain forward seek in the same run leaves the charts valid, so skip the progress metrics.
         if (!metrics || !this.way || !(this.way.anew || this.outdated)) return;
         this.way.replayed = metrics;
         ports.onProgress?.();
@@ -82,7 +82,10 @@ export class RunView {
     return this.news !== null;
   }
 
-  /** What came beside frames since the last call; while a way leads elsewhere it waits for its end. */
+  /**
+   * Returns and clears the state received since the last call. State that arrives during a seek is held until it
+   * ends.
+   */
   takeNews(): Partial<State> {
     const { news } = this;
     this.news = null;
@@ -94,15 +97,15 @@ export class RunView {
     else this.news = { ...this.news, ...news };
   }
 
-  /** Another moment is wanted, or (null) whichever comes first; `anew`: of another run. */
+  /** Starts a seek to `to`, or to the first frame that arrives if null. `anew` means a different run. */
   lead(to: Micros | null, anew: boolean): void {
-    this.way = new Way(to, anew);
+    this.way = new PendingSeek(to, anew);
     this.reached = 0;
-    // What was heard of the run before is not said of this one.
+    // Discard unpublished state of the previous run.
     if (anew) this.news = null;
   }
 
-  /** What was told of the moment on screen is so no more. */
+  /** Invalidates the received state and lookahead for the current time. */
   forget(): void {
     this.settledAt = -1;
     this.outlook = null;
@@ -111,10 +114,10 @@ export class RunView {
   private hearFrame(frame: Frame, outlook: Outlook, settled: boolean): void {
     this.outdated = false;
     if (settled) this.settledAt = frame.time;
-    const { way } = this;
-    if (way?.endsWith(frame.time, settled) === false) return;
+    const { way: seek } = this;
+    if (seek?.endsWith(frame.time, settled) === false) return;
     this.way = null;
     this.outlook = outlook;
-    this.ports.onFrame(frame, way);
+    this.ports.onFrame(frame, seek);
   }
 }

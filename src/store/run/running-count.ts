@@ -1,33 +1,36 @@
 /**
- * Counts that go on with a history. A slice comes five times a second and may hold 300,000 operations, of which
- * a hundred are new: only those are looked at, and those that were open.
+ * Incremental counting over a growing history. Summaries arrive five times a second with up to 300,000 operations,
+ * about a hundred of them new, so only new and previously open ones are visited.
  */
 import type { OperationRecord } from '../../engine/index.ts';
 
 type Operations = readonly OperationRecord[];
 
-export interface Counter {
-  /** Each operation once, in the order of the history; it may be open. */
+export interface HistoryCounter {
+  /** Called once per operation, in history order. The operation may still be open. */
   began?(one: OperationRecord, position: number): void;
-  /** Each operation once it has an outcome. */
+  /** Called once per operation, when it has an outcome. */
   closed?(one: OperationRecord, position: number): void;
 }
 
-/** A counter, and how far it has been told. */
-class Told<C extends Counter> {
+/** A counter and its position in the history. */
+class CounterCursor<C extends HistoryCounter> {
   readonly counter: C;
   private length = 0;
-  /** By position. */
+  /** Open operations, by history index. */
   private readonly open = new Map<number, OperationRecord>();
-  /** The one that ended last. */
+  /** The most recently completed operation. */
   private latest: { readonly one: OperationRecord; readonly position: number } | null = null;
 
   constructor(counter: C) {
     this.counter = counter;
   }
 
-  /** A record travels to the page once: where the very same is still there, so is all that ended before it. */
-  goesOnWith(operations: Operations): boolean {
+  /**
+   * True if `operations` extends the history seen so far. Each record is sent to the page once, so if the last
+   * completed one is the same object, so are all earlier ones.
+   */
+  isContinuedBy(operations: Operations): boolean {
     const { latest, open } = this;
     if (latest && operations[latest.position] !== latest.one) return false;
     return [...open].every(([position, { id, invokedAt, byHand }]) => {
@@ -36,7 +39,7 @@ class Told<C extends Counter> {
     });
   }
 
-  tell(operations: Operations): void {
+  feed(operations: Operations): void {
     for (const position of this.open.keys()) {
       const one = operations[position]!;
       if (one.outcome !== null && this.open.delete(position)) this.close(one, position);
@@ -55,22 +58,22 @@ class Told<C extends Counter> {
   }
 }
 
-/** One counter for each history on the page. */
-export class RunningCount<C extends Counter> {
-  /** By the first operation, which runs side by side do not share. */
-  private readonly known = new WeakMap<OperationRecord, Told<C>>();
+/** Keeps one counter per history on the page. */
+export class RunningCount<C extends HistoryCounter> {
+  /** Keyed by the first operation, which compared runs do not share. */
+  private readonly known = new WeakMap<OperationRecord, CounterCursor<C>>();
 
   /**
-   * The counter that has been told these operations: read it at once, as the next call changes it. `create`
-   * makes one when the history is another or has gone back, or when the one before no longer `fits`.
+   * Returns a counter updated to these operations; read it at once, since the next call mutates it. Calls `create`
+   * if the history is different or was rewound, or the old counter no longer `fits`.
    */
   of(operations: Operations, create: () => C, fits: (counter: C) => boolean = () => true): C {
     const [first] = operations;
     if (!first) return create();
-    let told = this.known.get(first);
-    if (!told?.goesOnWith(operations) || !fits(told.counter))
-      this.known.set(first, (told = new Told(create())));
-    told.tell(operations);
-    return told.counter;
+    let cursor = this.known.get(first);
+    if (!cursor?.isContinuedBy(operations) || !fits(cursor.counter))
+      this.known.set(first, (cursor = new CounterCursor(create())));
+    cursor.feed(operations);
+    return cursor.counter;
   }
 }

@@ -1,38 +1,38 @@
-/** What a session is told by those who drive it, and what it tells them. */
-import type { Micros, Refusal } from '../../engine/index.ts';
-import type { Outlook, Tape } from '../../worker/run/messages.ts';
+/** The inputs and callbacks of a session. */
+import type { Micros, InterventionRefusal } from '../../engine/index.ts';
+import type { Outlook, RunCheckpoint } from '../../worker/run/messages.ts';
 
-/** What may stop model time besides the pause button. */
+/** Constraints on playback other than the pause button. */
 export interface Limits {
-  /** Model time may not pass this. */
+  /** Simulated time that playback must not pass. */
   readonly gate: Micros;
   readonly hold: boolean;
-  /** Runs shown beside this one have not come to the playhead: time waits for the slowest. */
+  /** True if a compared run has not reached the playhead, so playback must wait. */
   readonly behind?: boolean;
-  /** What lies ahead here, joined with what lies ahead there. */
+  /** Combines this run's lookahead with those of the compared runs. */
   readonly ahead?: (own: Outlook) => Outlook;
 }
 
-/** How another run is shown. */
+/** Options for replacing the current run. */
 export interface LoadOptions {
-  /** The run shown so far is kept as a branch. */
+  /** If true, the current run is saved as a branch. */
   readonly keep: boolean;
   readonly rewindMs?: number;
-  /** Until it is there, a page that shows no run yet shows no numbers. */
+  /** If true and no run is shown yet, hide the metrics until this one has loaded. */
   readonly blank?: boolean;
-  /** How far it has been shown already; by default not beyond the moment. */
+  /** The furthest time already played. Defaults to the playhead. */
   readonly frontier?: Micros;
-  /** What redo brings back. */
-  readonly undone?: Tape['undone'];
+  /** The redo stack. */
+  readonly undone?: RunCheckpoint['undone'];
 }
 
-/** What a session tells of, besides what it writes to the store. */
+/** Events that a session reports in addition to its store updates. */
 export interface Reports {
-  readonly onRefusal: (refusal: Refusal) => void;
-  /** An act, undo or redo was carried out. */
+  readonly onRefusal: (refusal: InterventionRefusal) => void;
+  /** Called after an intervention, undo or redo is applied. */
   readonly onActed: () => void;
-  /** Another run is on its way: nothing will be heard of acts on the one before. */
+  /** Called when another run starts loading. Pending interventions on the old run get no reply. */
   readonly onLoad: () => void;
-  /** The run that was wanted failed; another takes its place. */
+  /** Called when the requested run failed and a fallback replaces it. */
   readonly onRetreat: () => void;
 }

@@ -1,63 +1,74 @@
 /**
- * One run on screen: its tape, its playhead and its pace, and the talk with the worker that
- * simulates it. Knows nothing of the opening; the director limits it by a gate and a hold.
+ * Manages the on-screen run: its checkpoint, playhead, speed and worker. It knows nothing of the opening, which
+ * the director controls through `Limits`.
  */
 import type { StoreApi } from 'zustand/vanilla';
 import type { Micros, Run, Scenario } from '../../engine/index.ts';
-import { leave } from '../../worker/run/branches.ts';
+import { saveBranch } from '../../worker/run/branches.ts';
 import type { EngineClient } from '../../worker/run/client.ts';
-import type { OpenLine } from '../../worker/run/line.ts';
+import type { OpenChannel } from '../../worker/run/channel.ts';
 import type { Frame } from '../../worker/run/frame.ts';
 import { mainService } from '../../worker/run/groups.ts';
-import { lookingAt } from './looked.ts';
-import type { Acted, Failure, Found, Hand, Tape } from '../../worker/run/messages.ts';
+import { withFocus } from './focus.ts';
+import type {
+  Acted,
+  RunFailure,
+  RunQueryResult,
+  UntimedIntervention,
+  RunCheckpoint,
+} from '../../worker/run/messages.ts';
 import type { Branch } from '../../worker/run/slice-types.ts';
-import { Deeds } from './deeds.ts';
+import { InterventionRetry } from './pending-intervention.ts';
 import { backAt, forgetWithRun } from './moments.ts';
 import { Pacing, RUN_END, hopTo } from './pacing.ts';
-import { Retreats } from './retreats.ts';
+import { FallbackRuns } from './fallback-runs.ts';
 import { RunView } from './run-view.ts';
 import type { ViewPorts } from './run-view.ts';
 import type { Limits, LoadOptions, Reports } from './session-ports.ts';
 import type { Notice, State } from '../state/state.ts';
-import { taped } from './taped.ts';
+import { checkpointState } from './checkpoint-state.ts';
 import { closedBy, watchedBy } from './watched.ts';
-import type { Way } from './way.ts';
+import type { PendingSeek } from './pending-seek.ts';
 
-/** The page commits at most five times a second while playing, what comes between included. */
+/** Limits store commits to five per second during playback, including event-driven ones. */
 const COMMIT_MS = 215;
 
-export class Session {
+export class RunSession {
   private readonly store: StoreApi<State>;
   readonly view: RunView;
   private readonly reports: Reports;
-  private readonly retreats: Retreats;
+  private readonly fallbacks: FallbackRuns;
   private time = 0;
   private readonly pacing = new Pacing();
   private rewindMs = 0;
-  /** A hop that waits for the future to be simulated: its gate. */
+  /** The gate of a hop that is waiting for the worker to simulate further; null if none. */
   private hopGate: Micros | null = null;
   private sinceCommitMs = 0;
-  private readonly deeds = new Deeds();
-  /** Who hears what a study has found: the time machine, once there is one. */
-  onFound: ((found: Found) => void) | null = null;
-  /** Gives the view a client that has prefetched this run; false: there is none. */
-  prefetched: ((tape: Tape) => boolean) | null = null;
+  private readonly retry = new InterventionRetry();
+  /** Receives the results of worker queries. Set by the time machine once it is loaded. */
+  onFound: ((found: RunQueryResult) => void) | null = null;
+  /** Swaps in a client that has prefetched this run. Returns false if there is none. */
+  prefetched: ((tape: RunCheckpoint) => boolean) | null = null;
 
-  /** `fresh` is shown when a run fails that has none before it. */
-  constructor(store: StoreApi<State>, openLine: OpenLine, reports: Reports, fresh: Tape) {
+  /** `fresh` is the last fallback, shown when a run fails and there is no earlier one. */
+  constructor(
+    store: StoreApi<State>,
+    openLine: OpenChannel,
+    reports: Reports,
+    fresh: RunCheckpoint,
+  ) {
     this.store = store;
     this.reports = reports;
-    this.retreats = new Retreats(fresh);
+    this.fallbacks = new FallbackRuns(fresh);
     forgetWithRun(store);
     const ports: ViewPorts = {
       onLoaded: (scenario) => this.hearLoaded(scenario),
       onFrame: (frame, ended) => this.hearFrame(frame, ended),
       onProgress: () => this.commit({}),
       onActed: (acted) => this.hearActed(acted),
-      onRunFailed: (detail, why) => this.retreat(detail, why),
+      onRunFailed: (detail, why) => this.fallBack(detail, why),
       onFound: (found) => this.onFound?.(found),
-      onReplaced: () => this.comeBack(),
+      onReplaced: () => this.onWorkerReplaced(),
       onTrouble: (key, detail) => store.setState({ trouble: { key, parameters: { detail } } }),
     };
     this.view = new RunView(openLine, ports, true);
@@ -73,65 +84,68 @@ export class Session {
   readonly onFrame = (listener: (frame: Frame) => void): (() => void) =>
     this.view.frames.on(listener);
 
-  /** Model time on screen, whole microseconds. */
+  /** The simulated time on screen, in whole microseconds. */
   get playhead(): Micros {
     return Math.floor(this.time);
   }
 
-  get tape(): Tape | null {
+  get tape(): RunCheckpoint | null {
     return this.client.tape;
   }
 
-  /** The slice in the store says what is so at the playhead. */
+  /** True if the store's summary is current for the playhead. */
   get settled(): boolean {
     return (
       !this.busy && this.view.settledAt === this.playhead && this.frame?.time === this.playhead
     );
   }
 
-  /** The hash of the run at the playhead; null while no frame has told it. */
+  /** The run's prefix hash at the playhead, or null until a current frame provides it. */
   get hash(): number | null {
     const { frame } = this;
-    const told = !this.busy && !this.view.outdated && frame?.time === this.playhead;
-    return told ? frame.prefixHash : null;
+    const isKnown = !this.busy && !this.view.outdated && frame?.time === this.playhead;
+    return isKnown ? frame.prefixHash : null;
   }
 
-  /** The worker has not yet answered for the run and moment that are wanted. */
+  /** True until the worker has replied for the requested run and time. */
   get busy(): boolean {
     return this.client.acting || this.view.way !== null || this.rewindMs > 0;
   }
 
-  /** Shows `run` at `playhead`, in the place of the one before. */
+  /** Replaces the current run with `run` at `playhead`. */
   load(run: Run, playhead: Micros, options: LoadOptions): void {
     const before = this.client.tapeBefore ?? this.tape;
-    const left = options.keep && before && leave(before, before.playhead);
+    const left = options.keep && before && saveBranch(before, before.playhead);
     const branches = left || (before?.branches ?? []);
     this.pacing.load(before?.run ?? null, run, playhead);
-    this.retreats.load(before);
+    this.fallbacks.load(before);
     const { frontier = playhead, undone = [] } = options;
     const tape = { run, playhead, frontier, branches, undone };
     this.showTape(tape, { rewindMs: options.rewindMs ?? 0, blank: options.blank ?? false });
   }
 
-  private showTape(tape: Tape, { rewindMs, blank }: { rewindMs: number; blank: boolean }): void {
+  private showTape(
+    tape: RunCheckpoint,
+    { rewindMs, blank }: { rewindMs: number; blank: boolean },
+  ): void {
     const { playhead } = tape;
     this.time = playhead;
     this.view.lead(playhead, true);
     this.view.forget();
     this.hopGate = null;
-    this.deeds.forget();
+    this.retry.forget();
     this.pacing.stopWaiting();
     this.reports.onLoad();
     const prefetched = this.prefetched?.(tape);
     if (!prefetched) this.client.load(tape);
-    // What is there already is not held back.
+    // Skip the rewind animation for a prefetched run.
     this.rewindMs = prefetched ? 0 : rewindMs;
     this.commit({ rewinding: this.rewindMs > 0, replaying: blank && !this.frame ? 'blank' : null });
   }
 
-  /** The run on screen failed: back to one that did not, once each, or nothing can be shown. */
-  private retreat(detail: string, why: Failure): void {
-    const next = this.retreats.next();
+  /** Falls back to an earlier run after a failure, trying each once. With none left, reports a crash. */
+  private fallBack(detail: string, why: RunFailure): void {
+    const next = this.fallbacks.next();
     if (!next) {
       this.client.close();
       this.store.setState({ trouble: { key: 'crashed', parameters: { detail } } });
@@ -144,62 +158,62 @@ export class Session {
     this.say({ key: why === 'notFetched' ? why : broke, parameters: { detail } });
   }
 
-  /** Another worker has the same tape: the way to the moment on screen once more. */
-  private comeBack(): void {
+  /** The worker was replaced, so replay up to the playhead. */
+  private onWorkerReplaced(): void {
     this.view.lead(this.playhead, this.view.way?.anew ?? false);
-    this.deeds.lose();
+    this.retry.lose();
     this.say({ key: 'workerReplaced', parameters: {} });
   }
 
-  /** Whether it acts: not while another act is on its way, nor before there is a run. */
-  act(hands: readonly Hand[]): boolean {
-    return this.carryOut(() => this.client.act(this.playhead, hands));
+  /** Applies interventions at the playhead. Returns false if another is in flight or no run is loaded. */
+  act(interventions: readonly UntimedIntervention[]): boolean {
+    return this.submit(() => this.client.act(this.playhead, interventions));
   }
 
-  /** Whether it acts, see `act`: ends everything that is broken at the playhead. */
+  /** Repairs all faults at the playhead. Returns false in the same cases as `act`. */
   mend(): boolean {
-    return this.carryOut(() => this.client.revise('mend', this.playhead));
+    return this.submit(() => this.client.revise('mend', this.playhead));
   }
 
-  /** What a hand did in a run beside this one, here as well. */
+  /** Applies interventions that were made in a compared run. */
   adopt(interventions: Run['interventions'], playhead: Micros): void {
-    this.carryOut(() => this.client.adopt(playhead, interventions));
+    this.submit(() => this.client.adopt(playhead, interventions));
   }
 
   undo(): void {
-    this.carryOut(() => this.client.revise('undo', this.playhead));
+    this.submit(() => this.client.revise('undo', this.playhead));
   }
 
   redo(): void {
-    this.carryOut(() => this.client.revise('redo', this.playhead));
+    this.submit(() => this.client.revise('redo', this.playhead));
   }
 
-  /** Does it if a hand may act now; what stood before it is remembered. */
-  private carryOut(act: () => void): boolean {
+  /** Sends a change to the worker if none is in flight, saving a fallback checkpoint first. */
+  private submit(act: () => void): boolean {
     if (!this.tape || this.client.acting) return false;
-    this.retreats.act(this.tape);
-    this.deeds.tell(this.playhead, act);
+    this.fallbacks.act(this.tape);
+    this.retry.send(this.playhead, act);
     return true;
   }
 
-  /** A hand's act has not been answered: to replace the run now would lose it. */
+  /** True while an intervention awaits the worker's reply. Replacing the run now would lose it. */
   get acting(): boolean {
     return this.client.acting;
   }
 
-  /** Moves the playhead; the frame follows. */
+  /** Moves the playhead. The frame arrives asynchronously. */
   seek(time: Micros): void {
     this.time = Math.min(Math.max(0, Math.floor(time)), RUN_END);
     this.view.lead(this.playhead, this.view.way?.anew ?? false);
     this.commit({});
   }
 
-  /** Reduced motion: on to the next moment worth seeing, at most to `gate`. */
+  /** For reduced motion: jumps to the next notable moment, but not past `gate`. */
   hop(gate: Micros): void {
     if (this.busy) return;
     const next = this.view.outlook?.nextMoment ?? null;
     if (!this.view.outlook || (next === null && this.view.outlook.until < gate)) {
-      // Not simulated so far: ask anew, and hop once it is. A press is never lost.
+      // Not simulated that far yet: request a frame and hop when it arrives, so the press is not lost.
       this.hopGate = gate;
       this.view.settledAt = -1;
       return;
@@ -207,18 +221,18 @@ export class Session {
     this.seek(hopTo(next ?? gate, this.playhead, gate));
   }
 
-  /** Whether another run is on its way, and the one on screen then; null: there is none. */
+  /** Null unless another run is loading. Then holds the outgoing run, or null if there is none. */
   get leaving(): { readonly run: Run | null } | null {
     return this.view.way?.anew === true ? { run: this.client.tapeBefore?.run ?? null } : null;
   }
 
-  /** The futures that were left, with other names or fewer of them. */
+  /** Replaces the saved branches, such as after renaming or removing one. */
   keepBranches(branches: readonly Branch[]): void {
     this.client.keepBranches(branches);
     this.commit({});
   }
 
-  /** Gives up the way to another moment of the run on screen. */
+  /** Cancels a pending seek within the current run. */
   stay(): void {
     if (!this.frame || !this.view.way || this.view.way.anew || this.view.outdated) return;
     this.time = this.frame.time;
@@ -226,22 +240,19 @@ export class Session {
     this.commit({ replaying: null });
   }
 
-  /** Holds at another moment of the run. The way back is kept: the farthest moment a look left. */
+  /** Pauses at another time of the run. Remembers the furthest playhead left, as the point to return to. */
   look(time: Micros): void {
     const from = Math.max(this.playhead, this.store.getState().cameFrom ?? 0);
     this.store.setState({ playing: false, cameFrom: time < from ? from : null });
     this.seek(time);
   }
 
-  /**
-   * The open panel changed, or the opening is told hop by hop: what is watched comes along with frames,
-   * and nothing else does.
-   */
+  /** Tells the worker which extra data to send with frames. Call when the open panel or hop-by-hop mode changes. */
   attend(state: State): void {
     const watching = watchedBy(state);
     this.client.attend(watching);
     if (this.view.hasNews) this.commit({});
-    // The frame that stands is asked for once more, with what is watched now.
+    // Request the current frame again, with the newly watched data.
     if (watching.feed || watching.inside) this.view.settledAt = -1;
     const closed = closedBy(watching);
     this.view.way?.hold(closed);
@@ -249,12 +260,12 @@ export class Session {
     if ((feed && !watching.feed) || (inside && !watching.inside)) this.store.setState(closed);
   }
 
-  /** The same run: signs, phones and the verdict are about this from now on. */
+  /** Changes the focus that value labels, phones and the verdict refer to, keeping the run. */
   lookAt(shown: Scenario['shown'] | null): void {
-    const scenario = lookingAt(this.store.getState().scenario, shown);
+    const scenario = withFocus(this.store.getState().scenario, shown);
     this.client.lookAt(shown);
     this.store.setState({ scenario, mode: mainService(scenario).mode });
-    // The frame that stands is asked for once more.
+    // Request the current frame again.
     this.view.settledAt = -1;
   }
 
@@ -263,13 +274,13 @@ export class Session {
     this.commit({});
   }
 
-  /** Screen time passed. */
+  /** Call once per animation frame. */
   tick(elapsedMs: number, limits: Limits): void {
-    // Nothing was asked yet: silence is no failure.
+    // No run is loaded, so the worker's silence is not a failure.
     if (!this.tape) return;
     this.client.watch(elapsedMs);
     this.rewind(elapsedMs);
-    this.tellReplay(elapsedMs);
+    this.reportSlowSeek(elapsedMs);
     if (this.client.acting || this.rewindMs > 0) return;
     this.pacing.owe(elapsedMs);
     this.sinceCommitMs += elapsedMs;
@@ -279,7 +290,7 @@ export class Session {
       this.pacing.settle();
     }
     if (!this.settled) this.client.ask(this.playhead, this.view.way !== null);
-    // A still is told at once.
+    // Commit immediately once the run has settled.
     if (this.sinceCommitMs >= COMMIT_MS || (this.view.hasNews && this.settled)) this.commit({});
   }
 
@@ -297,9 +308,9 @@ export class Session {
     if (this.rewindMs === 0) this.commit({ rewinding: false });
   }
 
-  /** A way that takes longer than a blink is said. */
-  private tellReplay(elapsedMs: number): void {
-    if (this.rewindMs > 0 || !this.view.way?.goOn(elapsedMs)) return;
+  /** Shows a progress indicator when a seek takes noticeably long. */
+  private reportSlowSeek(elapsedMs: number): void {
+    if (this.rewindMs > 0 || !this.view.way?.tick(elapsedMs)) return;
     if (this.store.getState().replaying !== null) return;
     this.store.setState({ replaying: this.view.outdated ? 'bound' : 'slow' });
   }
@@ -307,7 +318,7 @@ export class Session {
   private advance({ gate: asked, hold, ahead }: Limits): void {
     const { playing, scenario, stopAt, lesson } = this.store.getState();
     const gate = stopAt ?? asked;
-    // Without an outlook a hand has just acted or a run has just come: how fast, is not known yet.
+    // Right after an intervention or a load there is no lookahead yet, so the speed is unknown.
     if (!playing || hold || this.view.way || !this.view.outlook || this.time >= gate) return;
     const moved = this.pacing.advance({
       playhead: this.playhead,
@@ -322,7 +333,7 @@ export class Session {
     this.sayFinished();
   }
 
-  /** No run is longer: nothing that is done now could have a moment of its own. */
+  /** True at the maximum run length, where no further intervention can be scheduled. */
   get over(): boolean {
     return this.playhead >= RUN_END;
   }
@@ -333,19 +344,19 @@ export class Session {
 
   private hearLoaded(scenario: Scenario): void {
     this.store.setState({ mode: mainService(scenario).mode, trouble: null });
-    // What is on screen still belongs to the run before.
+    // The screen still shows the previous run, so hold the new scenario until the seek ends.
     if (this.frame && this.view.way) this.view.way.hold({ scenario });
     else this.store.setState({ scenario });
   }
 
-  private hearFrame(frame: Frame, ended: Way | null): void {
-    // The simulation has not come as far as was asked: it gates the playhead.
+  private hearFrame(frame: Frame, ended: PendingSeek | null): void {
+    // The simulation is behind, so pull the playhead back to it.
     if (!ended && frame.time < this.playhead) this.time = frame.time;
     this.view.frames.show(frame);
     if (ended) {
-      // The moment that was asked for is here: all of it at once.
+      // The seek has finished: commit all held state at once.
       this.commit({ ...ended.held, replaying: null });
-      this.deeds.redeem(this.playhead);
+      this.retry.retryAt(this.playhead);
     }
     const gate = this.hopGate;
     this.hopGate = null;
@@ -353,7 +364,7 @@ export class Session {
   }
 
   private hearActed(acted: Acted): void {
-    this.deeds.answered();
+    this.retry.answered();
     if (acted.refusal) {
       this.reports.onRefusal(acted.refusal);
       return;
@@ -366,7 +377,7 @@ export class Session {
     this.reports.onActed();
   }
 
-  /** Writes what changes slowly to the store. */
+  /** Writes the slowly changing state to the store. */
   private commit(more: Partial<State>): void {
     this.sinceCommitMs = 0;
     const { tape, view } = this;
@@ -379,7 +390,7 @@ export class Session {
       speed: this.pacing.speed,
       reached: view.way ? view.reached : 0,
       replayed: view.way?.replayOver(state.scenario) ?? null,
-      ...(tape && taped(tape, state)),
+      ...(tape && checkpointState(tape, state)),
     });
   }
 }

@@ -1,4 +1,4 @@
-/** Short scripted runs on the playground's map, such as the glossary opens. Times are in seconds here. */
+/** Short scripted runs on the playground map, as used by the glossary. Helpers take times in seconds. */
 import { ENGINE_REVISION } from '../../engine/index.ts';
 import type { Intervention, Micros, Mode, Run } from '../../engine/index.ts';
 import { encodeLink } from '../../share/link.ts';
@@ -9,16 +9,16 @@ import { CURTAIN, OPENING_SCENARIO, OPENING_SEED } from './first-run.ts';
 
 export interface SmallRun {
   readonly run: Run;
-  /** Absent: as soon as there is a leader. */
+  /** Start time. Defaults to just after the first election. */
   readonly from?: Micros;
   readonly panel?: Panel;
   readonly branches?: readonly LinkBranch[];
 }
 
-export const seconds = (count: number): Micros => Math.round(count * 1_000_000);
+export const secondsToMicros = (count: number): Micros => Math.round(count * 1_000_000);
 
-/** The playground's wallet of ₹600 in Mumbai, led by BKC. Settings are by their paths. */
-export const mumbai = (
+/** A run of the Mumbai playground: a ₹600 wallet, with BKC as leader. `settings` are keyed by path. */
+export const mumbaiRun = (
   mode: Mode,
   interventions: Intervention[],
   settings: Readonly<Record<string, string | number | boolean>> = {},
@@ -33,22 +33,22 @@ export const mumbai = (
 
 export const pay = (at: number, client: string, amount: number): Intervention => ({
   kind: 'invoke',
-  at: seconds(at),
+  at: secondsToMicros(at),
   client,
   act: { kind: 'change', key: 'wallet', change: { kind: 'pay', amount } },
 });
 export const read = (at: number, client: string): Intervention => ({
   kind: 'invoke',
-  at: seconds(at),
+  at: secondsToMicros(at),
   client,
   act: { kind: 'check', key: 'wallet' },
 });
 
-/** It plays at once, with `story` over the map. Back leads to what was on screen. */
-export function openSmallRun({ actions }: App, small: SmallRun, story: string): void {
+/** Opens and plays the run, with `caption` over the map. Back returns to the previous screen. */
+export function openSmallRun({ actions }: App, small: SmallRun, caption: string): void {
   const { run, from = CURTAIN, panel, branches = [] } = small;
   const link = encodeLink({ run, playhead: from, branches });
   if (!link.ok) throw new Error('a small run must fit into a link');
   actions.beginEntry();
-  actions.openLink(link.value, story, panel);
+  actions.openLink(link.value, caption, panel);
 }

@@ -1,7 +1,7 @@
-/** The built-in systems by name, in the order in which links know them. */
+/** Names of the built-in scenarios, in the order that links index them. */
 import { BUILT_IN } from '../../engine/index.ts';
 
-export const SYSTEMS: readonly string[] = BUILT_IN.map(({ name }) => name);
+export const BUILT_IN_NAMES: readonly string[] = BUILT_IN.map(({ name }) => name);
 
-/** The playground's maps with a partition that comes and goes by itself. */
+/** Playground scenarios with a scripted partition and heal. */
 export const SCRIPTED: readonly string[] = ['mumbai-island-cut', 'india-dc-cut'];

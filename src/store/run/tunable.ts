@@ -1,20 +1,39 @@
 /**
- * What the panel of the tunable rule shows, derived from the run: the numbers as they are or would
- * be under that rule, what the rule's own are, and what they come to. Loaded with the panel.
+ * View model of the Tunable panel: the settings as they are or would be in that mode, the mode's defaults, and the
+ * resulting quorums. Lazy-loaded with the panel.
  */
-import { agreementOf, dynamoConfig, resolveScenario, resolveService } from '../../engine/index.ts';
-import type { Agreement, Level, Micros, Mode, Run, Scenario } from '../../engine/index.ts';
-import { lookingAt } from './looked.ts';
+import {
+  quorumAnalysisOf,
+  dynamoConfig,
+  resolveScenario,
+  resolveService,
+} from '../../engine/index.ts';
+import type {
+  QuorumAnalysis,
+  ConsistencyLevelName,
+  Micros,
+  Mode,
+  Run,
+  Scenario,
+} from '../../engine/index.ts';
+import { withFocus } from './focus.ts';
 import { mainServiceOf } from './main-service.ts';
-import { COPY_FIELDS, RULE_FIELDS, rulePath, switched } from './tuning.ts';
-import type { CopyField, RuleField } from './tuning.ts';
-import type { Change } from '../state/state.ts';
+import { REPLICA_COUNT_FIELDS, MODE_FIELDS, modeFieldPath, switched } from './tuning.ts';
+import type { ReplicaCountField, ModeField } from './tuning.ts';
+import type { SettingChange } from '../state/state.ts';
 
-export type { Agreement, Ask, Copy, CutPowers, Part, SidePowers } from '../../engine/index.ts';
+export type {
+  QuorumAnalysis,
+  LevelRequirement,
+  QuorumReplica,
+  CutAbility,
+  HostGroupAbility,
+  SideAbility,
+} from '../../engine/index.ts';
 
-export interface RuleValues {
-  readonly read: Level | number;
-  readonly write: Level | number;
+export interface ModeValues {
+  readonly read: ConsistencyLevelName | number;
+  readonly write: ConsistencyLevelName | number;
   readonly quorum: 'strict' | 'sloppy';
   readonly readRepair: 'off' | 'async' | 'blocking';
   readonly 'dynamo.hintedHandoff': boolean;
@@ -22,60 +41,63 @@ export interface RuleValues {
   readonly 'dynamo.stamp': 'coordinator' | 'client';
 }
 
-/** Who set a field: the rule, the original's defaults, the scenario's service itself, or a hand. */
-export type Origin = 'rule' | 'shipped' | 'service' | 'hand';
+/** Where a value comes from: the mode's preset, upstream defaults, the scenario or the user (`hand`). */
+export type SettingOrigin = 'rule' | 'shipped' | 'service' | 'hand';
 
 export interface Tunable {
   readonly service: string;
-  /** Whose copies are told: which machines keep them may differ by key. */
+  /** The key whose replicas are shown, since placement can differ by key. */
   readonly key: string;
-  /** The rule that is on now, and the one these numbers belong to: a change chooses it. */
+  /** The current mode. `rule` is the mode that these values belong to, selected when one is changed. */
   readonly mode: Mode;
   readonly rule: Mode;
-  readonly values: RuleValues;
-  /** What the rule itself would have. */
-  readonly own: RuleValues;
-  readonly origin: Readonly<Record<RuleField, Origin>>;
-  /** The number of copies was set by a hand. */
+  readonly values: ModeValues;
+  /** The values of the mode's preset. */
+  readonly own: ModeValues;
+  readonly origin: Readonly<Record<ModeField, SettingOrigin>>;
+  /** True if the user set the replica count. */
   readonly copiesByHand: boolean;
-  readonly levels: readonly Level[];
-  readonly agreement: Agreement;
-  readonly patience: Patience;
+  readonly levels: readonly ConsistencyLevelName[];
+  readonly agreement: QuorumAnalysis;
+  readonly patience: ClientTimeouts;
 }
 
-/** How long hands wait for an answer; null where phones differ. */
-export interface Patience {
+/** The phones' deadline and retry count. Each is null if the phones differ. */
+export interface ClientTimeouts {
   readonly clients: readonly string[];
   readonly deadline: Micros | null;
   readonly retries: number | null;
   readonly byHand: boolean;
 }
 
-/** Null for a run that does not resolve, which the page never holds. `sight`: what is looked at, of several. */
+/**
+ * `focus` selects the service if there are several. Returns null if the run does not resolve, which never happens
+ * in the UI.
+ */
 export function tunableOf(
   run: Run,
   parked: Run['settings'],
-  sight?: Scenario['shown'],
+  focus?: Scenario['shown'],
 ): Tunable | null {
   const now = resolveScenario(run);
-  const shown = switched(run, 'tunable', parked, sight).run;
+  const shown = switched(run, 'tunable', parked, focus).run;
   const under = resolveScenario(shown);
   const asWritten = resolveScenario({ ...shown, settings: [] });
   if (!now.ok || !under.ok || !asWritten.ok) return null;
-  const { id, settings } = mainServiceOf(lookingAt(under.value, sight));
-  const { mode } = mainServiceOf(lookingAt(now.value, sight)).settings;
+  const { id, settings } = mainServiceOf(withFocus(under.value, focus));
+  const { mode } = mainServiceOf(withFocus(now.value, focus)).settings;
   const { hosts, initial } = settings;
   const values = valuesOf(under.value, id);
   const own = valuesOf(withService(under.value, id, { mode: settings.mode, hosts, initial }), id);
   const written = valuesOf(asWritten.value, id);
   const byHand = new Set(shown.settings.map(({ path }) => path));
-  const originOf = (field: RuleField): Origin => {
-    if (byHand.has(rulePath(id, field))) return 'hand';
+  const originOf = (field: ModeField): SettingOrigin => {
+    if (byHand.has(modeFieldPath(id, field))) return 'hand';
     if (written[field] !== own[field]) return 'service';
     return values[field] === own[field] ? 'rule' : 'shipped';
   };
-  const key = handKey(under.value, id);
-  const agreement = agreementOf(under.value, id, key);
+  const key = phoneKey(under.value, id);
+  const agreement = quorumAnalysisOf(under.value, id, key);
   return {
     service: id,
     key,
@@ -83,14 +105,14 @@ export function tunableOf(
     rule: settings.mode,
     values,
     own,
-    origin: Object.fromEntries(RULE_FIELDS.map((field) => [field, originOf(field)])) as Record<
-      RuleField,
-      Origin
+    origin: Object.fromEntries(MODE_FIELDS.map((field) => [field, originOf(field)])) as Record<
+      ModeField,
+      SettingOrigin
     >,
-    copiesByHand: byHand.has(rulePath(id, copyField(agreement))),
+    copiesByHand: byHand.has(modeFieldPath(id, replicaCountField(agreement))),
     levels: levelsFor(agreement, [values.read, values.write]),
     agreement,
-    patience: patienceOf(under.value, id, byHand),
+    patience: clientTimeoutsOf(under.value, id, byHand),
   };
 }
 
@@ -102,7 +124,7 @@ function withService(
   return { ...scenario, services: { ...scenario.services, [id]: service } };
 }
 
-function valuesOf(scenario: Scenario, id: string): RuleValues {
+function valuesOf(scenario: Scenario, id: string): ModeValues {
   const service = resolveService(id, scenario.services[id]!);
   const { read, write, quorum, readRepair } = service;
   const { hintedHandoff, antiEntropyInterval, stamp } = dynamoConfig([0], service.settings.dynamo);
@@ -117,22 +139,25 @@ function valuesOf(scenario: Scenario, id: string): RuleValues {
   };
 }
 
-/** The key that phones act on, else the service's first. */
-function handKey(scenario: Scenario, service: string): string {
+/** The key that the phones use, or else the service's first key. */
+function phoneKey(scenario: Scenario, service: string): string {
   const phone = scenario.clients.find((client) => client.service === service && client.key);
   return phone?.key ?? Object.keys(scenario.services[service]?.initial ?? {})[0] ?? '';
 }
 
-const copyField = ({ kept }: Agreement): CopyField =>
+const replicaCountField = ({ kept }: QuorumAnalysis): ReplicaCountField =>
   kept.where === 'anywhere' ? 'dynamo.n' : 'dynamo.perRegion';
 
-const WHEREVER: readonly Level[] = ['ONE', 'TWO', 'THREE', 'QUORUM', 'ALL'];
-const BY_REGION: readonly Level[] = ['LOCAL_ONE', 'LOCAL_QUORUM', 'EACH_QUORUM'];
-/** Levels that are a number by name. */
-const NUMBERS: Partial<Record<Level | number, number>> = { TWO: 2, THREE: 3 };
+const WHEREVER: readonly ConsistencyLevelName[] = ['ONE', 'TWO', 'THREE', 'QUORUM', 'ALL'];
+const BY_REGION: readonly ConsistencyLevelName[] = ['LOCAL_ONE', 'LOCAL_QUORUM', 'EACH_QUORUM'];
+/** Replica counts of the levels that name a fixed number. */
+const NUMBERS: Partial<Record<ConsistencyLevelName | number, number>> = { TWO: 2, THREE: 3 };
 
-/** The levels that mean something here, and those in force whether they do or not. */
-function levelsFor({ copies }: Agreement, inForce: readonly (Level | number)[]): Level[] {
+/** The consistency levels that are meaningful for this placement, plus those currently set. */
+function levelsFor(
+  { copies }: QuorumAnalysis,
+  inForce: readonly (ConsistencyLevelName | number)[],
+): ConsistencyLevelName[] {
   const regions = new Set(copies.map(({ region }) => region)).size;
   return [...WHEREVER, ...BY_REGION].filter((level) => {
     if (inForce.includes(level)) return true;
@@ -141,7 +166,11 @@ function levelsFor({ copies }: Agreement, inForce: readonly (Level | number)[]):
   });
 }
 
-function patienceOf(scenario: Scenario, service: string, byHand: ReadonlySet<string>): Patience {
+function clientTimeoutsOf(
+  scenario: Scenario,
+  service: string,
+  byHand: ReadonlySet<string>,
+): ClientTimeouts {
   const phones = scenario.clients.filter(
     (client) => client.service === service && client.key !== undefined && !client.workload,
   );
@@ -157,24 +186,27 @@ function patienceOf(scenario: Scenario, service: string, byHand: ReadonlySet<str
   };
 }
 
-/** The changes that give every number back to the rule, and the hands their patience. */
-export function resetOf({ service, patience }: Tunable): Change[] {
+/** The changes that reset the mode's settings, the replica count and the phones' timeouts. */
+export function resetOf({ service, patience }: Tunable): SettingChange[] {
   return [
-    ...[...RULE_FIELDS, ...COPY_FIELDS].map((field) => rulePath(service, field)),
+    ...[...MODE_FIELDS, ...REPLICA_COUNT_FIELDS].map((field) => modeFieldPath(service, field)),
     ...patience.clients.flatMap((id) => [`clients.${id}.deadline`, `clients.${id}.retries`]),
   ].map((path) => ({ path, value: null }));
 }
 
-export function changeOf<F extends RuleField>(
+export function changeOf<F extends ModeField>(
   { service }: Tunable,
   field: F,
-  value: RuleValues[F],
-): Change {
-  return { path: rulePath(service, field), value };
+  value: ModeValues[F],
+): SettingChange {
+  return { path: modeFieldPath(service, field), value };
 }
 
-/** So many copies; a write or a read that would ask more than there are asks all of them. */
-export function copyChanges({ service, values, agreement }: Tunable, count: number): Change[] {
+/** Sets the replica count, lowering any read or write level that would exceed it. */
+export function replicaCountChanges(
+  { service, values, agreement }: Tunable,
+  count: number,
+): SettingChange[] {
   const { kept, copies } = agreement;
   const all = (copies.length / kept.count) * count;
   const tooMany = (['read', 'write'] as const).filter((field) => {
@@ -182,15 +214,15 @@ export function copyChanges({ service, values, agreement }: Tunable, count: numb
     return (typeof asked === 'number' ? asked : (NUMBERS[asked] ?? 0)) > all;
   });
   return [
-    { path: rulePath(service, copyField(agreement)), value: count },
-    ...tooMany.map((field) => ({ path: rulePath(service, field), value: all })),
+    { path: modeFieldPath(service, replicaCountField(agreement)), value: count },
+    ...tooMany.map((field) => ({ path: modeFieldPath(service, field), value: all })),
   ];
 }
 
-export function patienceChanges(
+export function clientTimeoutChanges(
   { patience }: Tunable,
   field: 'deadline' | 'retries',
   value: number,
-): Change[] {
+): SettingChange[] {
   return patience.clients.map((id) => ({ path: `clients.${id}.${field}`, value }));
 }

@@ -1,19 +1,18 @@
 /**
- * The numbers of the mode Tunable, as settings of a run: which fields they
- * are, how one is set or given back to the rule, and what becomes of them when another rule is
- * chosen. A run carries them, so its link does.
+ * Applies Tunable mode's options as run settings, so that links carry them: setting, resetting, and parking them
+ * while another mode is active.
  */
 import { resolveScenario } from '../../engine/index.ts';
 import type { Mode, Parsed, Run, Scenario } from '../../engine/index.ts';
-import { mistakesIn } from './broken.ts';
-import { lookingAt } from './looked.ts';
+import { enabledBugs } from './fault-status.ts';
+import { withFocus } from './focus.ts';
 import { isTuned, mainServiceOf, unswitched } from './main-service.ts';
-import type { Change, Switched } from '../state/state.ts';
+import type { SettingChange, Switched } from '../state/state.ts';
 
 type Settings = Run['settings'];
 
-/** What the rule decides, by its path below the service. */
-export const RULE_FIELDS = [
+/** Fields that a mode's preset controls, as paths relative to the service. */
+export const MODE_FIELDS = [
   'read',
   'write',
   'quorum',
@@ -22,29 +21,29 @@ export const RULE_FIELDS = [
   'dynamo.antiEntropyInterval',
   'dynamo.stamp',
 ] as const;
-export type RuleField = (typeof RULE_FIELDS)[number];
+export type ModeField = (typeof MODE_FIELDS)[number];
 
 /**
- * How many copies of a key there are, anywhere or in every region. They belong to the system, not to
- * the rule: every rule that keeps fewer copies than machines keeps as many.
+ * Fields for a key's replica count, overall or per region. They belong to the system rather than the mode, so they
+ * survive a mode change.
  */
-export const COPY_FIELDS = ['dynamo.n', 'dynamo.perRegion'] as const;
-export type CopyField = (typeof COPY_FIELDS)[number];
+export const REPLICA_COUNT_FIELDS = ['dynamo.n', 'dynamo.perRegion'] as const;
+export type ReplicaCountField = (typeof REPLICA_COUNT_FIELDS)[number];
 
-export const rulePath = (service: string, field: RuleField | CopyField): string =>
+export const modeFieldPath = (service: string, field: ModeField | ReplicaCountField): string =>
   `services.${service}.${field}`;
 
-/** The settings that belong to the rule of this service, and all others. */
+/** Splits settings into this service's mode fields and the rest. */
 export function split(settings: Settings, service: string): { rule: Settings; rest: Settings } {
-  const paths = new Set(RULE_FIELDS.map((field) => rulePath(service, field)));
+  const paths = new Set(MODE_FIELDS.map((field) => modeFieldPath(service, field)));
   return {
     rule: settings.filter(({ path }) => paths.has(path)),
     rest: settings.filter(({ path }) => !paths.has(path)),
   };
 }
 
-/** Later settings win, so a changed one goes to the end. */
-function changed(settings: Settings, changes: readonly Change[]): Settings {
+/** Applies changes. Later settings win, so a changed one moves to the end. */
+function changed(settings: Settings, changes: readonly SettingChange[]): Settings {
   const paths = new Set(changes.map(({ path }) => path));
   return [
     ...settings.filter(({ path }) => !paths.has(path)),
@@ -52,12 +51,15 @@ function changed(settings: Settings, changes: readonly Change[]): Settings {
   ];
 }
 
-/** Broken on purpose, by its path. */
-const MISTAKE = /^services\.([^.]+)\.(raft|dynamo)\.bug$/;
+/** Matches the path of an injected-bug setting. */
+const BUG_PATH = /^services\.([^.]+)\.(raft|dynamo)\.bug$/;
 
-/** A mistake that is written in the scenario itself goes with its setting: nothing else would end it. */
-function putRight(scenario: Run['scenario'], changes: readonly Change[]): Run['scenario'] {
-  const ended = changes.flatMap(({ path, value }) => (value === null && MISTAKE.exec(path)) || []);
+/** Clearing a bug setting also removes bugs written in an inline scenario, which nothing else could disable. */
+function withoutBugs(
+  scenario: Run['scenario'],
+  changes: readonly SettingChange[],
+): Run['scenario'] {
+  const ended = changes.flatMap(({ path, value }) => (value === null && BUG_PATH.exec(path)) || []);
   if (typeof scenario === 'string' || ended.length === 0) return scenario;
   const right = structuredClone(scenario);
   for (const service of Object.values(right.services)) {
@@ -67,11 +69,11 @@ function putRight(scenario: Run['scenario'], changes: readonly Change[]): Run['s
   return right;
 }
 
-/** What protects a switch between banks, or slows a bank: the service, the field, and the bank of a limit. */
+/** Matches a payment switch's breaker, capacity or limit path. Captures the service, field and bank. */
 const GUARD = /^services\.([^.]+)\.raft\.(breaker|capacity|limits)(?:\.(.+))?$/;
 
-/** The same of those: they have no value that means "off". */
-function unguarded(scenario: Run['scenario'], changes: readonly Change[]): Run['scenario'] {
+/** Removes cleared breaker, capacity and limit fields from an inline scenario, as they have no "off" value. */
+function unguarded(scenario: Run['scenario'], changes: readonly SettingChange[]): Run['scenario'] {
   if (typeof scenario === 'string') return scenario;
   return changes.reduce((before, { path, value }) => {
     const [, id = '', field, bank = ''] = (value === null && GUARD.exec(path)) || [];
@@ -84,23 +86,23 @@ function unguarded(scenario: Run['scenario'], changes: readonly Change[]): Run['
   }, scenario);
 }
 
-/** What was done to the mistakes of a run, if anything was. */
-export function mistakesAfter(before: Run, after: Run): 'mistake' | 'putRight' | null {
-  const mistakes = ({ settings, scenario }: Run): readonly unknown[] => [
-    ...settings.filter(({ path }) => MISTAKE.test(path)).map(({ value }) => value),
-    ...(typeof scenario === 'string' ? [] : mistakesIn(scenario)),
+/** 'mistake' if the injected bugs changed, 'putRight' if all were removed, null if unchanged. */
+export function bugChangeBetween(before: Run, after: Run): 'mistake' | 'putRight' | null {
+  const bugs = ({ settings, scenario }: Run): readonly unknown[] => [
+    ...settings.filter(({ path }) => BUG_PATH.test(path)).map(({ value }) => value),
+    ...(typeof scenario === 'string' ? [] : enabledBugs(scenario)),
   ];
-  const now = mistakes(after);
-  if (now.join(' ') === mistakes(before).join(' ')) return null;
+  const now = bugs(after);
+  if (now.join(' ') === bugs(before).join(' ')) return null;
   return now.length === 0 ? 'putRight' : 'mistake';
 }
 
-/** The run on screen is asked about for each rule in advance, and once more with the press. */
+/** One-entry cache: the current run is resolved for each prefetched mode and again on selection. */
 let last: { readonly before: Run; readonly resolved: Parsed<Scenario> } | null = null;
 
 /**
- * The run under another rule. The numbers belong to the tunable rule: they are laid aside when it
- * is left, or "always an answer" would refuse, and are back when it is chosen again.
+ * The run in another mode. Tunable's settings are parked on leaving it, since they could make AP reject requests,
+ * and restored on returning.
  */
 export function switched(
   before: Run,
@@ -112,9 +114,9 @@ export function switched(
   if (last?.before !== before) last = { before, resolved: resolveScenario(run) };
   const { resolved } = last;
   if (!resolved.ok) return { run: { ...run, mode }, parked };
-  const { id, settings } = mainServiceOf(lookingAt(resolved.value, shown));
+  const { id, settings } = mainServiceOf(withFocus(resolved.value, shown));
   const { rule, rest } = split(run.settings, id);
-  // Of several services each has a rule of its own.
+  // With several services, each has its own mode.
   if (Object.keys(resolved.value.services).length > 1) {
     const path = `services.${id}.mode`;
     return { run: { ...run, settings: changed(run.settings, [{ path, value: mode }]) }, parked };
@@ -126,15 +128,15 @@ export function switched(
   return { run: { ...run, mode, settings: [...rest, ...parked] }, parked: [] };
 }
 
-/** The run with these fields changed; `mode`: the rule they choose, for what is looked at. */
+/** Applies setting changes, first switching the focused service to `mode` if one is given. */
 export function tuned(
   { run, parked }: Switched,
-  changes: readonly Change[],
+  changes: readonly SettingChange[],
   mode?: Mode,
   shown?: Scenario['shown'],
 ): Switched {
   const under = mode === undefined ? { run, parked } : switched(run, mode, parked, shown);
   const settings = changed(under.run.settings, changes);
-  const scenario = unguarded(putRight(under.run.scenario, changes), changes);
+  const scenario = unguarded(withoutBugs(under.run.scenario, changes), changes);
   return { run: { ...under.run, scenario, settings }, parked: under.parked };
 }

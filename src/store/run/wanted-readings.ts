@@ -1,7 +1,7 @@
 /** The readings that mounted components want of one run, and when to ask its worker for them again. */
 import type { Micros } from '../../engine/index.ts';
-import type { Study } from '../../worker/run/messages.ts';
-import type { State, Trip } from '../state/state.ts';
+import type { RunQuery } from '../../worker/run/messages.ts';
+import type { State, TimelineRequest } from '../state/state.ts';
 
 /** Of screen time, between two requests while the run plays. */
 const WHILE_PLAYING: Micros = 500_000;
@@ -11,7 +11,7 @@ export class WantedReadings {
   private readonly wanted: string[] = [];
   private askedAt: Micros | null = null;
 
-  change({ readings, wanted }: Trip & { kind: 'readings' }): void {
+  change({ readings, wanted }: TimelineRequest & { kind: 'readings' }): void {
     for (const reading of readings) {
       const at = this.wanted.indexOf(reading);
       if (wanted) this.wanted.push(reading);
@@ -26,7 +26,11 @@ export class WantedReadings {
   }
 
   /** What to ask now, if anything: twice a second while the run plays, at once where it stands. */
-  due({ playhead, playing, speed }: Pick<State, 'playhead' | 'playing' | 'speed'>): Study | null {
+  due({
+    playhead,
+    playing,
+    speed,
+  }: Pick<State, 'playhead' | 'playing' | 'speed'>): RunQuery | null {
     const pause = playing ? WHILE_PLAYING * speed.factor : 0;
     const moved = Math.abs(playhead - (this.askedAt ?? Infinity));
     if (this.wanted.length === 0 || moved === 0 || moved < pause) return null;

@@ -1,7 +1,7 @@
-/** What comes along with frames, and with nothing else. */
+/** Decides which optional data (feed, inspector) the worker sends with frames. */
 import type { State } from '../state/state.ts';
 
-/** Whether the opening is told hop by hop, each at a press: it was asked for, or nothing may move. */
+/** True if the opening advances one hop per press, by request or because of reduced motion. */
 export const isHopByHop = ({ beat, reducedMotion }: State): boolean =>
   beat !== null && reducedMotion;
 
@@ -10,13 +10,13 @@ interface Watched {
   readonly inside: boolean;
 }
 
-/** By the open panel, or as the opening is told hop by hop. */
+/** The optional data needed by the open panel or the hop-by-hop opening. */
 export const watchedBy = (state: State): Watched => ({
   feed: state.panel === 'feed' || isHopByHop(state),
   inside: state.panel === 'inspector',
 });
 
-/** What is not watched is not shown either. */
+/** The state patch that clears data which is no longer watched. */
 export const closedBy = ({ feed, inside }: Watched): Partial<Pick<State, 'feed' | 'inside'>> => ({
   ...(feed ? {} : { feed: null }),
   ...(inside ? {} : { inside: null }),

@@ -1,31 +1,30 @@
 /**
- * The application's door for the screen: one vanilla store of what the page knows, the actions that
- * change it, and the stream of frames that painters draw from without going through the store.
- * React uses it as `useStore(app.store, state => state.beat)` and `app.actions.pay(...)`.
+ * The app's interface to the UI: a vanilla store, its actions, and a frame stream that renderers read without
+ * going through the store. React uses `useStore(app.store, state => state.beat)` and `app.actions.pay(...)`.
  */
 import type { StoreApi } from 'zustand/vanilla';
 import type { Frame } from '../../worker/run/frame.ts';
 import type { Storage } from './storage.ts';
 import type { Actions, State } from './state.ts';
 
-/** What a frame is made of, for those who paint it. */
+/** Frame types, re-exported for renderers. */
 export type { FlightFrame, Frame, ReplicaFrame } from '../../worker/run/frame.ts';
 
 export interface App {
   readonly store: StoreApi<State>;
   readonly actions: Actions;
-  /** Where what is made here is kept over a reload; it may be forbidden or full. */
+  /** Storage that survives a reload. It may be blocked or full. */
   readonly storage: Storage;
-  /** The frame on screen, null before the first. */
+  /** The current frame, or null before the first. */
   readonly frame: () => Frame | null;
-  /** Calls `listener` with every new frame, at most once per animation frame; returns the undo. */
+  /** Calls `listener` with each new frame, at most once per animation frame. Returns an unsubscribe function. */
   readonly onFrame: (listener: (frame: Frame) => void) => () => void;
-  /** The runs of `State.lanes`, each an application for whoever shows it. */
+  /** One App per compared run in `State.lanes`. */
   readonly lanes: () => readonly App[];
   /** Starts the clock and the worker. */
   readonly start: () => void;
-  /** Saves the run, its moment and the choices. */
+  /** Saves the run, the playhead and the preferences. */
   readonly save: () => void;
-  /** Stops both and saves. */
+  /** Stops the clock and the worker, and saves. */
   readonly stop: () => void;
 }

@@ -1,69 +1,69 @@
 /**
- * What was done to the run as a whole: another rule, other numbers, another seed, a new start, another
- * run in its place. Undo and redo go over these and over the acts of hands in the order they were done.
+ * Undo history of whole-run changes: mode, settings, seed, restart or replacement. Undo and redo interleave these
+ * with interventions, in the order that they were made.
  */
 import type { Intervention, Micros, Run } from '../../engine/index.ts';
 
-export interface Version {
+export interface RunVersion {
   readonly run: Run;
-  /** Numbers of the tunable rule, laid aside while another is on. */
+  /** Tunable mode's settings, parked while another mode is active. */
   readonly parked: Run['settings'];
   readonly playhead: Micros;
-  /** The end of the timeline. */
+  /** The furthest time played, where the timeline ends. */
   readonly frontier: Micros;
-  /** Acts of hands that were taken back, newest last. */
+  /** Redo stack of interventions, newest last. */
   readonly undone: readonly (readonly Intervention[])[];
 }
 
-export interface Change {
-  /** 'shown': all that the page did by itself to show something. */
+export interface RunChange {
+  /** 'shown' groups the changes that the page made by itself for a demonstration. */
   readonly kind: 'rule' | 'numbers' | 'seed' | 'start' | 'run' | 'shown';
-  readonly before: Version;
-  readonly after: Version;
+  readonly before: RunVersion;
+  readonly after: RunVersion;
 }
 
-/** Newest last. */
-export interface Changes {
-  readonly done: readonly Change[];
-  readonly undone: readonly Change[];
+/** Undo and redo stacks of whole-run changes, newest last. */
+export interface RunChanges {
+  readonly done: readonly RunChange[];
+  readonly undone: readonly RunChange[];
 }
 
-/** One step back or forth: the change it is about, where it leads, and what is left to go. */
-export interface Step {
-  readonly change: Change;
-  readonly to: Version;
-  readonly changes: Changes;
+/** An undo or redo step: the change, the version it leads to, and the resulting stacks. */
+export interface UndoStep {
+  readonly change: RunChange;
+  readonly to: RunVersion;
+  readonly changes: RunChanges;
 }
 
-const sameHands = (a: Run, b: Run): boolean =>
+const sameInterventions = (a: Run, b: Run): boolean =>
   JSON.stringify(a.interventions) === JSON.stringify(b.interventions);
 
-/** The same moment and timeline under another mode; another run has its own. */
-function landing({ kind }: Change, to: Version, now: Version): Version {
+/** Mode, settings and seed changes keep the current playhead and frontier; others restore their own. */
+function landing({ kind }: RunChange, to: RunVersion, now: RunVersion): RunVersion {
   const staying = kind === 'rule' || kind === 'numbers' || kind === 'seed';
   return staying ? { ...to, playhead: now.playhead, frontier: now.frontier } : to;
 }
 
-/** Null where a hand acted after the last change: its act is to be taken back first. */
-export function stepBack({ done, undone }: Changes, now: Version): Step | null {
+/** Undoes the last change. Null if there is none, or a later intervention must be undone first. */
+export function stepBack({ done, undone }: RunChanges, now: RunVersion): UndoStep | null {
   const last = done.at(-1);
   if (!last) return null;
-  if (now.run.interventions.length > 0 && !sameHands(last.after.run, now.run)) return null;
+  if (now.run.interventions.length > 0 && !sameInterventions(last.after.run, now.run)) return null;
   const change = { ...last, after: now };
   const changes = { done: done.slice(0, -1), undone: [...undone, change] };
   return { change, changes, to: landing(last, last.before, now) };
 }
 
-/** Null where hands acted before the change that was taken back last: they are to act again first. */
-export function stepForth({ done, undone }: Changes, now: Version): Step | null {
+/** Redoes the last undone change. Null if there is none, or an earlier intervention must be redone first. */
+export function stepForth({ done, undone }: RunChanges, now: RunVersion): UndoStep | null {
   const change = undone.at(-1);
-  if (!change || !sameHands(change.before.run, now.run)) return null;
+  if (!change || !sameInterventions(change.before.run, now.run)) return null;
   const changes = { done: [...done, change], undone: undone.slice(0, -1) };
   return { change, changes, to: landing(change, change.after, now) };
 }
 
-/** Back over all changes that lead away from `run`; null where they do not. */
-export function stepBackTo(run: Run, changes: Changes, now: Version): Step | null {
+/** Undoes changes until `run` is reached. Returns null if they do not lead back to it. */
+export function stepBackTo(run: Run, changes: RunChanges, now: RunVersion): UndoStep | null {
   const step = stepBack(changes, now);
   return !step || step.to.run === run ? step : stepBackTo(run, step.changes, step.to);
 }

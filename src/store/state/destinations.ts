@@ -1,7 +1,7 @@
-/** Where the header leads, and the addresses of those places. */
+/** The header's navigation targets and their URLs. */
 import type { Panel, State } from './state.ts';
 
-/** Panels that are destinations, each with its query parameter and a history entry of its own. */
+/** Panels that act as pages, mapped to their query parameter. Each gets its own history entry. */
 export const PAGES = {
   systems: 'systems',
   learn: 'learn',
@@ -10,7 +10,7 @@ export const PAGES = {
 } as const;
 export type PagePanel = keyof typeof PAGES;
 
-/** The playground's maps, each with the query parameter that opens it afresh. */
+/** The playground's maps, mapped to the query parameter that starts each fresh. */
 export const PLAYGROUNDS = { mumbai: 'playground', india: 'india' } as const;
 export type Playground = keyof typeof PLAYGROUNDS;
 
@@ -24,11 +24,11 @@ function namedIn<Id extends string>(search: string, all: Readonly<Record<Id, str
 export const pageIn = (search: string): PagePanel | null => namedIn(search, PAGES);
 export const playgroundIn = (search: string): Playground | null => namedIn(search, PLAYGROUNDS);
 
-/** The other built-in scenarios script their own clients. */
+/** True for a playground map. The other built-in scenarios script their own clients. */
 export const isPlayground = ({ scenario }: State['run']): boolean =>
   typeof scenario === 'string' && Object.hasOwn(PLAYGROUNDS, scenario);
 
-/** The playground on screen; null in the opening, a lesson, a system or a user's own scenario. */
+/** The current playground map. Null in the opening, a lesson, a system or a custom scenario. */
 export function playgroundOf({ run, beat, lesson }: State): Playground | null {
   return isPlayground(run) && beat === null && lesson === null
     ? (run.scenario as Playground)

@@ -1,70 +1,70 @@
-/** Runs as links and files. */
+/** State and actions for opening and sharing runs as links and files. */
 import type { Micros, Run } from '../../engine/index.ts';
 import type { LessonPlace, Lock } from '../../share/link.ts';
 import type { Panel } from './panels.ts';
 
 export type { LessonPlace, Lock } from '../../share/link.ts';
 
-/** A file as a browser hands it over: its size in bytes is known before any of it is read. */
+/** The part of the browser's File that is used. `size`, in bytes, is known before reading. */
 export interface TextFile {
   readonly size: number;
   readonly arrayBuffer: () => Promise<ArrayBuffer>;
 }
 
-/** Where it starts: a little before this moment, where the run begins, or here. */
+/** Where a shared link starts: shortly before the playhead, at the run's start, or at the playhead. */
 export type Start = 'earlier' | 'beginning' | 'here';
 
-/** What is left out is as it is here; nothing plays by itself, and no language is chosen. */
-export interface Choice {
+/** Options for a share link. Omitted ones follow the current state, with no autoplay and no language. */
+export interface ShareLinkOptions {
   readonly title?: string;
   readonly start?: Start;
   readonly playing?: boolean;
   readonly lock?: Lock;
   readonly language?: boolean;
-  /** Whether the futures that were left come along. */
+  /** Whether to include saved branches. */
   readonly branches?: boolean;
 }
 
-export interface Offer {
-  /** The bare fragment; '' when the run is too large for a link. */
+export interface ShareLinkResult {
+  /** The fragment without '#'; '' if the run is too large for a link. */
   readonly fragment: string;
-  /** Futures that should come along and did not fit. */
+  /** Number of branches omitted because they did not fit. */
   readonly leftOut: number;
 }
 
-/** Whose run it is, and what its reader may do. */
+/** Where the run came from, and what the user may do with it. */
 export interface DocumentState {
-  /** What whoever shared this run calls it, and lets its reader do. */
+  /** The title that the run's sender gave it. `lock` is the sender's restriction. */
   readonly title: string | null;
   readonly lock: Lock;
-  /** The run as a link brought it, until it is played from its start, closed or left. */
+  /** The run from a shared link, while its banner shows: until played from the start, dismissed or left. */
   readonly sent?: Run | null;
-  /** The lesson that is open, and the step. */
+  /** The open lesson and step. */
   readonly lesson: LessonPlace | null;
-  /** While a lesson leads: time goes no further, and hands change nothing. */
+  /** During a lesson step: the time at which playback stops. Interventions are blocked while set. */
   readonly stopAt: Micros | null;
-  /** The page stands inside somebody else's. */
+  /** True if the app is embedded in another page. */
   readonly embedded: boolean;
 }
 
-/** What comes from elsewhere, and leaves. */
+/** Actions that open and share runs. */
 export interface DocumentActions {
   /**
-   * Opens a link's fragment or a scenario file's text; on bad input sets `notice`, keeps the run. A
-   * link that comes with a story plays at once, and the story is told, beside `panel` if one is given.
+   * Opens a link fragment. On invalid input, sets `notice` and keeps the current run. With `story`, plays at once
+   * and shows that text, opening `panel` if given.
    */
   readonly openLink: (fragment: string, story?: string, panel?: Panel) => void;
-  /** A lesson's run in the place of the one on screen; undo does not lead back. */
+  /** Replaces the current run with a lesson's run. Cannot be undone. */
   readonly showRun: (run: Run, playhead: Micros) => void;
   /** The same, but Undo leads back. */
   readonly openRun: (run: Run, playhead: Micros) => void;
   readonly openFile: (text: string) => void;
-  /** The same of a file not yet read; one that is too large is not read at all. */
+  /** Reads and opens a file. An oversized file is rejected without being read. */
   readonly openTextFile: (file: TextFile) => Promise<void>;
-  /** This run and moment as a link. */
-  readonly link: (choice: Choice) => Offer;
-  /** Plays the run that a link brought from its start, or only closes what is said of it. */
+  /** Builds a share link for the current run and playhead. */
+  readonly link: (choice: ShareLinkOptions) => ShareLinkResult;
+  /** Dismisses the shared-link banner, and plays the run from its start if `play` is true. */
   readonly playSent: (play: boolean) => void;
-  /** The run that was lent for watching, as one's own: it may be changed. */
+  /** Removes a shared run's lock, so that the user can change it. */
   readonly unlock: () => void;
 }

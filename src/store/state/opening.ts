@@ -1,85 +1,85 @@
-/** The opening act: what it asks, and what really happened in it. */
+/** State types of the guided opening: its prompts and the facts of its run. */
 import type { FoundViolation, Outcome, Why } from '../../engine/index.ts';
 
-/** Beats of the opening act, in order. `null` in the state = free play. */
+/** Beats of the opening, in order. `State.beat` is null in free play. */
 export type Beat =
-  | 'hello' //    one wallet, two phones, five copies; nothing moves
-  | 'agree' //    Asha pays 100, the copies agree, Ravi checks
-  | 'cut' //      asks for the stroke (gesture 1)
-  | 'parted' //   what the cut did; both sides notice
-  | 'ask' //      asks for Asha's payment (gesture 2)
-  | 'refused' //  Asha failed; Ravi pays 300; every answer fits one story
-  | 'rule' //     asks for the other rule (gesture 3)
-  | 'replay' //   rewind, the same hands under AP
+  | 'hello' // one wallet, two phones, five replicas, all idle
+  | 'agree' // Asha pays 100, the replicas agree, Ravi reads
+  | 'cut' // prompts for the cut (gesture 1)
+  | 'parted' // both sides detect the partition
+  | 'ask' // prompts for Asha's payment (gesture 2)
+  | 'refused' // Asha fails, Ravi pays 300; still linearizable
+  | 'rule' // prompts for the other mode (gesture 3)
+  | 'replay' // replays the same interventions under AP
   | 'verdict' //  Rs 700 was paid from Rs 500
-  | 'repair' //   asks for the repair
-  | 'settled' //  the copies settle; one payment is lost
+  | 'repair' // prompts for the repair
+  | 'settled' // the replicas converge; one payment is lost
   | 'end'; //     the end card
 
-/** What a beat asks of the user (its one button); null = it goes on by itself. */
-export type Asked =
-  | 'cut' //     the stroke, or `Cut it for me`
-  | 'pay' //     Asha's Rs 400
-  | 'rule' //    the other rule
+/** The action that a beat prompts for with its primary button. Null means it advances by itself. */
+export type OpeningPrompt =
+  | 'cut' // draw the cut, or press `Cut it for me`
+  | 'pay' // make Asha's Rs 400 payment
+  | 'rule' // switch to the other mode
   | 'repair'
-  | 'next' //    before the end card: enough was said; in front of a hall: always; reduced motion: the next hop
-  | 'doors'; //  the end card
+  | 'next' // advance (end of narration, presenter view or reduced motion)
+  | 'doors'; // choose where to go from the end card
 
-/** One payment or check of the opening, as its owner was told. */
-export interface HandFact {
+/** A payment or read in the opening, as its client saw it. */
+export interface OperationFact {
   readonly client: string;
-  /** Rupees asked for; 0 for a check. */
+  /** Payment amount in rupees; 0 for a read. */
   readonly amount: number;
   readonly outcome: Outcome | null;
   readonly why: Why | null;
-  /** Balance the answer told, or null. */
+  /** The balance in the reply, or null. */
   readonly left: number | null;
-  /** Host that answered for this phone, and whom it could gather. */
+  /** The phone's coordinator. `gathered` counts the replicas that it reached. */
   readonly host: string;
   readonly gathered: { readonly have: number; readonly of: number; readonly need: number } | null;
 }
 
-/** What really happened in this run's opening: the words choose their variant by it. */
+/** What actually happened in the opening's run. The narration picks its variant from these facts. */
 export interface OpeningFacts {
-  /** Host that led when the wallet was first paid from, and the group it is in once cut. */
+  /** The leader at the first payment. `leaderGroup` is its side of the partition. */
   readonly leader: string | null;
   readonly leaderGroup: string | null;
-  /** Named cut the stroke equals, null when another stroke made the same two sides. */
+  /** The named cut that the user's cut matches, or null if other links gave the same two sides. */
   readonly cut: string | null;
-  /** Under the first rule: Asha's 100, Ravi's check, Asha's 400, Ravi's 300. */
-  readonly first: HandFact | null;
-  readonly check: HandFact | null;
-  readonly asha: HandFact | null;
-  readonly ravi: HandFact | null;
-  /** Whether any contradiction was found under the first rule. */
+  /** First mode's operations: Asha's 100 (`first`), Ravi's read (`check`), Asha's 400, Ravi's 300. */
+  readonly first: OperationFact | null;
+  readonly check: OperationFact | null;
+  readonly asha: OperationFact | null;
+  readonly ravi: OperationFact | null;
+  /** True if the history under the first mode is linearizable. */
   readonly oneStory: boolean;
-  /** The same hands under the other rule. */
-  readonly ashaAgain: HandFact | null;
-  readonly raviAgain: HandFact | null;
-  /** The first contradiction under the other rule. */
+  /** Asha's and Ravi's payments, replayed in the other mode. */
+  readonly ashaAgain: OperationFact | null;
+  readonly raviAgain: OperationFact | null;
+  /** The first linearizability violation in the other mode. */
   readonly contradiction: FoundViolation | null;
-  /** After the repair: what all copies show, null while they differ; and the payment that is gone. */
+  /** The replicas' common value after the repair, or null while they differ. `lost` is the lost payment. */
   readonly settled: number | null;
-  readonly lost: HandFact | null;
+  readonly lost: OperationFact | null;
 }
 
-/** Where the opening act stands; all null in free play. */
+/** Progress of the opening. All null in free play. */
 export interface OpeningState {
   readonly beat: Beat | null;
-  /** Meaningful while `beat` is set. */
-  readonly asked: Asked | null;
+  /** The current prompt. Meaningful only while `beat` is set. */
+  readonly asked: OpeningPrompt | null;
   /** The opening's facts so far; null in free play. */
   readonly facts: OpeningFacts | null;
-  /** Nobody did anything for 8 s: repeat the ghost and the focus ring. Any action clears it. */
+  /** True after 8 s of inactivity, to repeat the gesture hint and focus ring. Any action clears it. */
   readonly nudge: boolean;
 }
 
-/** What leads through it, into it and out of it. */
+/** Actions that start, advance and exit the opening. */
 export interface OpeningActions {
-  /** The beat's one button (or Enter). */
+  /** Presses the beat's primary button (also bound to Enter). */
   readonly proceed: () => void;
   readonly skipOpening: () => void;
   readonly startOpening: () => void;
-  /** The opening one step per press, as with reduced motion, until it is left. */
+  /** Starts the opening with one step per press, as with reduced motion, until it is exited. */
   readonly learnOpening: () => void;
 }

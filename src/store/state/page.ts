@@ -1,54 +1,54 @@
-/** What is open on the page, and what it says. */
+/** State types for panels and notices. */
 import type { FoundViolation, Micros, OperationRecord } from '../../engine/index.ts';
-import type { Hand } from '../../worker/run/messages.ts';
-import type { Feed, Inspection } from '../../worker/run/slice-types.ts';
+import type { UntimedIntervention } from '../../worker/run/messages.ts';
+import type { Feed, ServiceInspection } from '../../worker/run/slice-types.ts';
 import type { Panel } from './panels.ts';
 
 export type { Panel } from './panels.ts';
 
-/** A message for the toast: a words key and its parameters. */
+/** A toast message: an i18n key and its parameters. */
 export interface Notice {
   readonly key: string;
   readonly parameters: Readonly<Record<string, string | number>>;
-  /** One action, e.g. undo. */
+  /** The toast's optional action button. */
   readonly action?: 'undo' | 'redo' | 'play' | 'start-again' | 'cut-for-me';
   readonly fibre?: string;
-  /** The act it is about, whose sentence is fetched with Break more. */
-  readonly hand?: Hand;
+  /** The intervention that the notice describes. Its text is lazy-loaded with "Break more". */
+  readonly hand?: UntimedIntervention;
 }
 
-/** What See why shows on the map: how somebody came to miss a payment. */
-export interface Moment {
+/** The moment that "See why" shows on the map: how an operation missed a payment. */
+export interface ViolationMoment {
   readonly violation: FoundViolation;
   readonly at: Micros;
   /** The payment that was missed, and the operation that missed it. */
   readonly operations: readonly OperationRecord[];
-  /** The run was playing when somebody began to look. */
+  /** True if the run was playing before, so playback resumes on return. */
   readonly resume: boolean;
 }
 
-/** What is open, and what is said. */
+/** The open panel and the current notices. */
 export interface PageState {
-  /** A new one replaces it; null: none is open. */
+  /** The open panel, or null. Only one is open at a time. */
   readonly panel: Panel | null;
-  /** What the open feed and the open inspector show; null while they are closed. */
+  /** Data of the event feed and (`inside`) the inspector. Null while closed. */
   readonly feed: Feed | null;
-  readonly inside: Inspection | null;
-  /** Until the playhead is back where it came from. */
-  readonly moment: Moment | null;
-  /** Host whose inside is shown. */
+  readonly inside: ServiceInspection | null;
+  /** The violation moment being viewed. Cleared when the playhead returns to where it was. */
+  readonly moment: ViolationMoment | null;
+  /** The host shown in the inspector. */
   readonly inspected: string | null;
-  /** Operations listed by the open panel: which number was tapped. */
+  /** Ids of the operations that the open panel lists, from the metric that was tapped. */
   readonly listed: readonly number[];
   readonly notice: Notice | null;
-  /** Fatal: the engine could not start. A words key + parameters. */
+  /** A fatal error, such as the engine failing to start. */
   readonly trouble: Notice | null;
 }
 
-/** What opens and closes. */
+/** Actions for panels and notices. */
 export interface PageActions {
   readonly openPanel: (panel: PageState['panel'], operations?: readonly number[]) => void;
-  /** The open panel's file could not be fetched: closes it and says so. */
+  /** Call when a panel's code fails to download. Closes the panel and shows a notice. */
   readonly cannotOpen: () => void;
   /** Opens the inspector on this host. */
   readonly inspect: (host: string) => void;

@@ -1,19 +1,16 @@
-/** What the page knows of a panel before its file is fetched. */
+/** Panel metadata that is available before the panel's code is loaded. */
 interface Known {
-  /** Beside others it tells of the system that opened it. */
+  /** Set if, in a comparison, the panel is about the run that opened it. */
   readonly ofOneRun?: true;
-  /** Leaves the map and the bar to the hands, and covers the column only. */
+  /** Set if the panel covers only the side column, leaving the map and toolbar usable. */
   readonly modeless?: true;
-  /** One panel shows both; a step from one to the other leads nowhere else. */
+  /** Id of the panel that this one is a view of. Switching between them is not a navigation. */
   readonly viewOf?: string;
-  /** Opens it, and closes it. */
+  /** Keyboard shortcut that toggles the panel. */
   readonly key?: string;
 }
 
-/**
- * All panels, in the order of their rows in the menu. A folder of `ui/panels/` has the rest of each: what
- * it shows, its row, which says where in the menu it stands, and its sentences.
- */
+/** All panels, in menu order. Each has a folder in `ui/panels/` with its component, menu row and messages. */
 export const PANELS = {
   systems: {},
   learn: {},
@@ -62,7 +59,7 @@ export const PANELS = {
 
 export type Panel = keyof typeof PANELS;
 
-/** The panel that shows this one. */
+/** The panel that hosts this one as a view, or the panel itself. */
 export function panelOf(panel: Panel): Panel {
   const known: Known = PANELS[panel];
   return (known.viewOf as Panel | undefined) ?? panel;

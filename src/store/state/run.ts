@@ -1,84 +1,81 @@
-/** The run on screen, and what hands do to it. */
+/** State and actions for the current run. */
 import type { Change as Asked, Mode, Run, Scenario, Setting } from '../../engine/index.ts';
-import type { Hand } from '../../worker/run/messages.ts';
+import type { UntimedIntervention } from '../../worker/run/messages.ts';
 import type { Metrics } from '../../worker/run/metrics.ts';
-import type { Slice } from '../../worker/run/slice-types.ts';
-import type { Changes } from './changes.ts';
+import type { RunSummary } from '../../worker/run/slice-types.ts';
+import type { RunChanges } from './changes.ts';
 import type { Playground } from './destinations.ts';
 
-/** One field set anew; null gives it back to the scenario and the rule. */
-export interface Change {
+/** A change to one setting. A null value restores the scenario's or mode's default. */
+export interface SettingChange {
   readonly path: string;
   readonly value: Setting['value'] | null;
 }
 
 /** How many background clients send requests. */
-export type Traffic = 'off' | 'light' | 'heavy';
+export type TrafficLevel = 'off' | 'light' | 'heavy';
 
 export interface Switched {
   readonly run: Run;
-  /** The numbers of the tunable rule while another rule is on. */
+  /** Tunable mode's settings, parked while another mode is active. */
   readonly parked: Run['settings'];
 }
 
-/** The run on screen, and what was done to it. */
+/** The current run and its undo history. */
 export interface RunState {
   readonly run: Run;
   readonly scenario: Scenario;
   readonly mode: Mode;
-  readonly slice: Slice;
-  /** The same requests, delays and interventions under the other mode; null where it is not simulated. */
+  readonly slice: RunSummary;
+  /** Metrics of the same requests, delays and interventions in the other mode; null if not simulated. */
   readonly otherMode: { readonly mode: Mode; readonly metrics: Metrics } | null;
   /** While a run is replayed to the playhead: its scenario, and its metrics so far. */
   readonly replayed: { readonly scenario: Scenario; readonly metrics: Metrics } | null;
-  /** The numbers of the tunable rule while another rule is on. */
+  /** Tunable mode's settings, parked while another mode is active. */
   readonly parked: Run['settings'];
-  /** What was done to the run as a whole, for undo and redo. */
-  readonly changes: Changes;
+  /** Undo and redo stacks of whole-run changes. */
+  readonly changes: RunChanges;
   readonly canUndo: boolean;
   readonly canRedo: boolean;
-  /** Runs shown beside the one on screen, in their order; empty: there are none. */
+  /** The runs compared side by side with the current one, in display order. */
   readonly lanes: readonly Run[];
 }
 
-/** What changes the run. */
+/** Actions that change the run. */
 export interface RunActions {
-  /** The stroke, a key, or the beat's button: cut these fibres now. */
+  /** Cuts these links at the playhead. */
   readonly cut: (fibres: readonly string[], where?: readonly number[]) => void;
   readonly heal: (fibres: readonly string[]) => void;
   readonly repairAll: () => void;
-  /** Any other fault, made or ended now; one that would change nothing is refused with a sentence. */
-  readonly hand: (hand: Hand) => void;
-  /** What people do with what is looked at: pay, like, announce. */
+  /** Applies any other intervention at the playhead. A no-op is rejected with a notice. */
+  readonly hand: (hand: UntimedIntervention) => void;
+  /** Writes an amount to the focused key: a payment, a like or an announcement, by data type. */
   readonly pay: (client: string, amount: number) => void;
-  /** What is no amount: something put on a list, a line written. */
+  /** Writes a non-numeric change, such as adding a list item or a line of text. */
   readonly change: (client: string, change: Asked) => void;
   readonly check: (client: string) => void;
-  /** Of several services, or things that one keeps: which one signs, phones and the rule are about. */
+  /** Selects the service and key that value labels, phones and the mode switch refer to. */
   readonly lookAt: (shown: NonNullable<Scenario['shown']>) => void;
-  /** Replays the same hands under the other rule, to the same moment. */
+  /** Replays the same interventions in another mode, up to the same playhead. */
   readonly setMode: (mode: Mode) => void;
-  /** The same hands with these fields changed, under `mode` if given, to the same moment. */
-  readonly tune: (changes: readonly Change[], mode?: Mode) => void;
-  /** Shows these beside the run on screen, under one playhead and one hand; `[]` ends it. */
+  /** Replays the same interventions with changed settings, in `mode` if given, up to the same playhead. */
+  readonly tune: (changes: readonly SettingChange[], mode?: Mode) => void;
+  /** Shows these runs side by side, sharing the playhead and interventions. `[]` ends the comparison. */
   readonly compare: (systems: readonly Switched[]) => void;
   readonly undo: () => void;
   readonly redo: () => void;
   readonly startAgain: () => void;
-  /** Another built-in scenario, whole and fresh, for hands. */
+  /** Starts free play on a fresh built-in scenario. */
   readonly openStage: (scenario: Run['scenario']) => void;
-  /**
-   * The playground, on this map or on the one it shows. From its other map the mode and the traffic come
-   * along.
-   */
+  /** Opens the playground on `map`, or the current one. Mode and traffic carry over between its maps. */
   readonly openPlayground: (map?: Playground) => void;
   /** Calls `then` once the actions that are waiting for the worker have been carried out. */
   readonly afterActions: (then: () => void) => void;
-  /** Begins a history entry: the browser's Back leads to what is on screen now. */
+  /** Starts a history entry, so that the browser's Back returns to the current screen. */
   readonly beginEntry: () => void;
-  /** The same hands in a scenario with this number changed from the start, to the same moment. */
+  /** Replays the same interventions with one scenario number changed from the start, up to the same playhead. */
   readonly refit: (path: string, value: number) => void;
-  /** Replays the same interventions with this much background traffic, to the same moment. */
-  readonly setTraffic: (level: Traffic) => void;
+  /** Replays the same interventions at this traffic level, up to the same playhead. */
+  readonly setTraffic: (level: TrafficLevel) => void;
   readonly anotherSeed: () => void;
 }

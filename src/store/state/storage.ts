@@ -1,4 +1,4 @@
-/** A place to keep text; throws or returns null when there is none. */
+/** The subset of Web Storage that the app uses. Calls may throw if storage is unavailable. */
 export interface Storage {
   getItem(key: string): string | null;
   setItem(key: string, value: string): void;

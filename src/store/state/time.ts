@@ -1,36 +1,36 @@
-/** The moment on screen: where it is, how it moves, and which futures were left. */
+/** State and actions for the playhead, playback speed and saved branches. */
 import type { Intervention, Micros } from '../../engine/index.ts';
 import type { CaseGroup } from '../../engine/internal.ts';
-import type { Comparison, Marks, Stepped } from '../../worker/run/messages.ts';
+import type { Comparison, TimelineCounts, Stepped } from '../../worker/run/messages.ts';
 import type { Stride } from '../../worker/run/steps.ts';
 import type { Branch } from '../../worker/run/slice-types.ts';
 
-/** What somebody asks of the time machine. */
-export type Trip =
-  /** From now on: how much happened between each of these moments and the next. */
+/** A request to the time machine. */
+export type TimelineRequest =
+  /** Subscribes to activity counts for the intervals between these times. */
   | { readonly kind: 'marks'; readonly edges: readonly Micros[] }
   | { readonly kind: 'no-marks' }
   /** Adds readings, each as its JSON, to those that are kept up to date, or removes them. */
   | { readonly kind: 'readings'; readonly readings: readonly string[]; readonly wanted: boolean }
-  /** To the next moment of that kind, or the last one before. */
+  /** Steps to the next or previous event of this kind. */
   | { readonly kind: 'step'; readonly by: Stride; readonly direction: 1 | -1 }
-  /** A future that was left is shown again, at the same moment if it has been shown so far. */
+  /** Opens a saved branch, at the same playhead if it was played that far. */
   | { readonly kind: 'open'; readonly branch: number }
-  /** '' = it is called by what differs in it; null = the one on screen. */
+  /** Names a branch (null for the current one). '' reverts to a name based on its differences. */
   | { readonly kind: 'name'; readonly branch: number | null; readonly name: string }
-  /** Beside which future the run on screen is held; null = none. */
+  /** Compares the current run with this branch. Null ends the comparison. */
   | { readonly kind: 'compare'; readonly branch: number | null }
-  /** The same hands, one of them so much later (or earlier, below 0). */
+  /** Moves one intervention later by `by`, or earlier if negative. */
   | { readonly kind: 'shift'; readonly act: Intervention; readonly by: Micros }
-  /** What a hand did in another future, here at the same moment. */
+  /** Copies an intervention from another branch into the current run, at the same time. */
   | { readonly kind: 'again'; readonly act: Intervention };
 
-/** What the time machine has found out. */
-export interface Travels {
-  readonly marks: Marks | null;
-  /** Where the last step led, until the playhead moves on. */
+/** Results of the time machine's queries. */
+export interface TimelineResults {
+  readonly marks: TimelineCounts | null;
+  /** The result of the last step, until the playhead moves again. */
   readonly stepped: Stepped | null;
-  /** The branch that the run on screen is held beside, and how they differ as far as that is known. */
+  /** Id of the branch being compared with. `comparison` holds the differences known so far. */
   readonly beside: number | null;
   readonly comparison: Comparison | null;
   /** The values of the wanted readings at the playhead, by their JSON. */
@@ -39,53 +39,52 @@ export interface Travels {
   readonly cases?: Readonly<Record<string, readonly CaseGroup[]>>;
 }
 
-/** How fast model time runs. `auto`: see pace.ts; otherwise fixed. */
+/** Playback speed: automatic (see pace.ts) or fixed. */
 export interface Speed {
   readonly auto: boolean;
-  /** Model seconds per screen second now (1/25 = 0.04), or where a ramp of 300 ms leads. */
+  /** Simulated seconds per real second (1/25 = 0.04). During a 300 ms ramp, the target value. */
   readonly factor: number;
-  /** Why Auto chose it: words for the chip. */
+  /** Why this speed was chosen. Selects the label of the speed chip. */
   readonly because: 'hand' | 'aftermath' | 'wait' | 'calm' | 'chosen';
 }
 
-/** The moment on screen, and the way to it. */
+/** The playhead, and any seek in progress. */
 export interface TimeState {
   readonly playing: boolean;
   readonly playhead: Micros;
   readonly speed: Speed;
-  /** The rule switch is replaying the hands (rewind animation). */
+  /** True during the rewind animation of a mode change. */
   readonly rewinding: boolean;
   /**
-   * The moment that was asked for is not on screen yet: 'blank' = nothing else is either, as when a
-   * link is opened; 'slow' = what was shown before still stands, and has for a while; 'bound' = the
-   * same after an act was taken back, which only redo brings back.
+   * Set while seeking. 'blank': nothing is shown yet, as when opening a link. 'slow': the old frame has been
+   * showing for a while. 'bound': like 'slow', but after an undo, which only redo can revert.
    */
   readonly replaying: 'blank' | 'slow' | 'bound' | null;
-  /** How far the way to it has led, while it is told. */
+  /** How far the pending seek has been simulated. */
   readonly reached: Micros;
-  /** The latest instant of the run ever shown: acting before it begins another future. */
+  /** The furthest time ever played. Intervening before it starts a new branch. */
   readonly frontier: Micros;
-  /** Newest last. */
+  /** Saved branches, newest last. */
   readonly branches: readonly Branch[];
-  /** Null until the time machine is asked for something. */
-  readonly travels: Travels | null;
-  /** Where the playhead stood before looks at earlier moments; null when nobody looked back. */
+  /** Null until the time machine is first used. */
+  readonly travels: TimelineResults | null;
+  /** The playhead before the user seeked back, or null if they have not. */
   readonly cameFrom: Micros | null;
 }
 
-/** What goes to another moment, and how fast. */
+/** Playback and seeking actions. */
 export interface TimeActions {
   readonly play: (playing: boolean) => void;
   readonly step: (direction: 1 | -1) => void;
-  /** Shows another moment of the same run, and holds there: looking never changes the run. */
+  /** Seeks to a time and pauses there. Never changes the run. */
   readonly look: (time: Micros) => void;
-  /** Steps through the run, and opens, names and compares the futures that were left. */
-  readonly travel: (trip: Trip) => void;
-  /** Back from the moment that See why showed. */
+  /** Steps through the run, and opens, names and compares saved branches. */
+  readonly travel: (trip: TimelineRequest) => void;
+  /** Returns from the moment that "See why" showed. */
   readonly leaveMoment: () => void;
-  /** Gives up the way to a moment that is not there yet: what stands on screen goes on. */
+  /** Cancels the pending seek or load and continues with what is on screen. */
   readonly giveUp: () => void;
   readonly setSpeed: (factor: number | 'auto') => void;
-  /** The model holds while the user draws. */
+  /** Suspends playback while the user is drawing a cut. */
   readonly holdFor: (drawing: boolean) => void;
 }

@@ -1,29 +1,29 @@
-/** The page speaks of what is looked at: minutes are no rupees, and nobody pays at a station's board. */
+/** Adapts the messages to the focused data type, so that a station board says minutes rather than rupees. */
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/shallow';
-import { CHANGES, lookedAt } from '../../store/run/looked.ts';
-import type { KeptName } from '../../store/run/looked.ts';
-import type { Messages } from '../../words/en.ts';
-import { count } from '../../words/format.ts';
+import { CHANGES, focusOf } from '../../store/run/focus.ts';
+import type { StoredValueKind } from '../../store/run/focus.ts';
+import type { Messages } from '../../i18n/en.ts';
+import { count } from '../../i18n/format.ts';
 import type { ShellContext } from './context.ts';
 
-/** Until its sentences are here: numbers by themselves, which are not wrong. */
+/** Fallback until the messages load: plain numbers without a unit. */
 const bare = (words: Messages): Messages => ({
   ...words,
   outcome: { ...words.outcome, sees: ({ sees }) => count(sees) },
 });
 
 /** The kind with the same acts and no unit, so that no panel calls a teacher's runs minutes. */
-const withoutUnit = (kept: KeptName): KeptName =>
+const withoutUnit = (kept: StoredValueKind): StoredValueKind =>
   CHANGES[kept] === null || kept === 'rupees' ? kept : CHANGES[kept] === 'set' ? 'board' : 'count';
 
-export function useAbout(shell: ShellContext): ShellContext {
+export function useFocusedShell(shell: ShellContext): ShellContext {
   const { app, words: from, language, system } = shell;
   const [unit, darkens, view] = useStore(
     app.store,
     useShallow(({ scenario }) => {
-      const { kept, settings, service, key } = lookedAt(scenario);
+      const { kept, settings, service, key } = focusOf(scenario);
       return [kept, settings.dynamo?.darkAfter !== undefined, `${service}.${key}`] as const;
     }),
   );
@@ -37,7 +37,7 @@ export function useAbout(shell: ShellContext): ShellContext {
   useEffect(() => {
     if (kept === 'rupees') return undefined;
     let wanted = true;
-    void import('../../words/kept/page/index.ts')
+    void import('../../i18n/datatypes/page/index.ts')
       .then(({ wordsAbout }) =>
         wordsAbout(from, language, kept, darkens, { value, write, read, noun }),
       )

@@ -1,43 +1,43 @@
 /**
- * The browser's Back closes what is open, the last first, before it leads to the run shown before, and Forward
- * opens a panel again. Each has an entry in the history above that of the run (store/page/visit.ts). Entries
- * are only counted: one goes with whatever is closed by hand, also from below another.
+ * Makes the browser's Back close overlays, newest first, before returning to the previous run, and Forward reopen
+ * a panel. Each overlay has a history entry above the run's (store/app/browser-history.ts). Entries are only
+ * counted, so closing any overlay manually removes the top one.
  */
-type Place = 'room' | 'beside' | 'panel' | 'term';
+type OverlayKind = 'room' | 'beside' | 'panel' | 'term';
 
 interface Entry {
   readonly above?: number;
   readonly visit?: number;
-  /** How many of the steps open here outlast a visit: side by side and room view. */
+  /** Number of open overlays that persist across visits: comparison and presenter view. */
   readonly lasting?: number;
-  /** How many of those were open before this visit began, and so have no entry in it. */
+  /** Number of lasting overlays opened before this visit, which therefore have no entry in it. */
   readonly inherited?: number;
-  /** The panel that it opened. */
+  /** The panel that this entry opened. */
   readonly panel?: string;
 }
 
 interface Open {
-  /** Of panels that led to each other those that are left stay. */
+  /** Closes the overlay. For a stack of panels, `left` is how many stay open. */
   readonly close: (left: number) => void;
-  /** Panels that led to each other are a step each. */
+  /** One history step for each panel in the stack. */
   readonly panels: readonly (string | undefined)[];
   readonly reopen?: (panel: string) => void;
 }
 
 const entry = (): Entry => (history.state as Entry | null) ?? {};
 
-/** How many entries lie between this one and that of its run. */
+/** Number of history entries between the current one and its run's. */
 export const above = (): number => entry().above ?? 0;
 
-/** How many steps are open at this entry. */
+/** Number of overlay steps open at the current entry. */
 const counted = (): number => above() + (entry().inherited ?? 0);
 
-/** What closes each, in the order in which they were opened. */
-const open = new Map<Place, Open>();
+/** Open overlays, in the order that they were opened. */
+const open = new Map<OverlayKind, Open>();
 const steps = (): Open['panels'] => [...open.values()].flatMap(({ panels }) => panels);
-/** How a panel opens, once one has been. */
+/** Reopens a panel on Forward. Set once the first panel has been opened. */
 let reopen: Open['reopen'];
-/** The browser is on its way back from entries of what was closed by hand: from this one. */
+/** The entry being left by our own `history.go` after a manual close; null otherwise. */
 let leaving: string | null = null;
 const here = (): string => `${entry().visit} ${above()}`;
 let visit: number | undefined;
@@ -62,21 +62,21 @@ function settle(): void {
   }
 }
 
-function hearBack(): void {
-  // An earlier listener of this very event has closed something, and the browser is yet to move.
+function onPopState(): void {
+  // An earlier listener of this event closed an overlay, and the browser has not navigated yet.
   if (leaving === here()) return;
   const isOurs = leaving !== null;
   leaving = null;
-  // Another visit brings its own comparison, and is shown to the same room.
+  // Another visit restores its own comparison, and stays in presenter view.
   const isSameVisit = entry().visit === visit;
   let gone = isOurs ? 0 : steps().length - counted();
   const { panel } = entry();
-  // Its step is there already, and is counted once it has opened.
+  // Forward: the panel's entry already exists and is counted once the panel opens.
   if (!isOurs && isSameVisit && gone < 0 && panel !== undefined && reopen) {
     reopen(panel);
     return;
   }
-  // The address says what another visit shows; panels of the one that was left are closed already.
+  // The URL determines what another visit shows, and the old visit's panels are already closed.
   if (!isSameVisit && !isOurs) {
     open.delete('panel');
     gone = 0;
@@ -93,15 +93,15 @@ function hearBack(): void {
   settle();
 }
 
-export function enter(place: Place, how: Partial<Open> & Pick<Open, 'close'>): void {
-  addEventListener('popstate', hearBack);
+export function enterOverlay(place: OverlayKind, how: Partial<Open> & Pick<Open, 'close'>): void {
+  addEventListener('popstate', onPopState);
   open.set(place, { panels: [undefined], ...how });
   reopen = how.reopen ?? reopen;
   settle();
 }
 
-/** It was closed by whatever closes it, Back or a hand. */
-export function leave(place: Place): void {
+/** Call when an overlay has closed, whether by Back or manually. */
+export function leaveOverlay(place: OverlayKind): void {
   open.delete(place);
   settle();
 }

@@ -1,66 +1,70 @@
-/** What single keys do: one record a command. The listener obeys them, and the panel Keys lists them. */
+/** Single-key shortcuts. The key listener executes them and the Keys panel lists them. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { App } from '../../store/state/app.ts';
 import { PANELS } from '../../store/state/panels.ts';
 import type { Panel } from '../../store/state/state.ts';
-import { blockOf } from '../../store/run/groups.ts';
-import { MODES, ruleNow } from '../../store/run/main-service.ts';
-import { MIDDLE, WHOLE, isWhole, panned, zoomed } from '../../view/view.ts';
-import type { View } from '../../view/view.ts';
-import type { PanelMessages } from '../../words/load-panels.ts';
+import { oneWayCutBlock } from '../../store/run/groups.ts';
+import { MODES, currentMode } from '../../store/run/main-service.ts';
+import { MIDDLE, WHOLE, isWholeMap, panned, zoomedView } from '../../render/view.ts';
+import type { MapViewTransform } from '../../render/view.ts';
+import type { PanelMessages } from '../../i18n/load-panels.ts';
 import { press } from './offered.ts';
 import { shownPhones } from './screen.ts';
 import type { Screen } from './screen.ts';
-import { turnSideBySide } from './side-by-side.ts';
+import { toggleSideBySide } from './side-by-side.ts';
 
-interface Here {
+interface KeyContext {
   readonly app: App;
   readonly screen: StoreApi<Screen>;
-  /** Where the focus is. */
+  /** The focused element. */
   readonly target: Element | null;
 }
 
-/** False where the key means nothing: then it stays the browser's. */
-type Act = (here: Here) => unknown;
+/** Returns false if the key does not apply, which leaves it to the browser. */
+type KeyHandler = (context: KeyContext) => unknown;
 
-export interface Command {
-  /** Its sentence in the list of keys. */
+export interface KeyCommand {
+  /** Message key of the command's description in the Keys panel. */
   readonly says: keyof PanelMessages['keys']['list'];
-  /** As the list prints the key, or the name that the key has in each language. */
+  /** The key as printed in the list, or the id of its translated name. */
   readonly shown: string;
-  /** By `KeyboardEvent.key` in lower case, after `shift+` where that makes a difference. */
-  readonly keys?: Readonly<Record<string, Act>>;
-  /** Held down it goes on. */
+  /** Handlers by lower-case `KeyboardEvent.key`, prefixed with `shift+` where that matters. */
+  readonly keys?: Readonly<Record<string, KeyHandler>>;
+  /** Set if the command repeats while the key is held. */
   readonly repeats?: true;
 }
 
-/** One press zooms by this much, or moves a closer look by this share of the stage. */
+/** Zoom factor per press. `PAN` is the fraction of the viewport moved per press. */
 const ZOOM = 1.5;
 const PAN = 0.2;
 
-/** On the whole map arrows and Home are the page's own, and in a field they always are. */
-const looks =
-  (change: (view: View) => View, isPages = true): Act =>
+/**
+ * A handler that changes the map view. Arrows and Home are left to the browser when not zoomed in, and in form
+ * fields.
+ */
+const changesView =
+  (change: (view: MapViewTransform) => MapViewTransform, isPages = true): KeyHandler =>
   ({ screen, target }) => {
     const { view, drawing } = screen.getState();
-    if (drawing || (isPages && (isWhole(view) || target?.closest('input, summary')))) return false;
+    if (drawing || (isPages && (isWholeMap(view) || target?.closest('input, summary'))))
+      return false;
     screen.setState({ view: change(view) });
     return true;
   };
-const closer = looks((view) => zoomed(view, MIDDLE, ZOOM), false);
+const closer = changesView((view) => zoomedView(view, MIDDLE, ZOOM), false);
 
 const cuts =
-  (index: number): Act =>
+  (index: number): KeyHandler =>
   ({ app: { store, actions } }) => {
     const { scenario } = store.getState();
     const cut = scenario.cuts[index];
-    if (cut?.oneWay) actions.hand(blockOf(scenario, cut));
+    if (cut?.oneWay) actions.hand(oneWayCutBlock(scenario, cut));
     else if (cut) actions.cut(cut.fibres, cut.where);
     return cut !== undefined;
   };
 
 const pays =
-  (index: number): Act =>
+  (index: number): KeyHandler =>
   ({ app, screen }) => {
     const { store, actions } = app;
     const { asked, slice } = store.getState();
@@ -71,18 +75,18 @@ const pays =
   };
 
 const steps =
-  (direction: 1 | -1): Act =>
+  (direction: 1 | -1): KeyHandler =>
   ({ app: { actions } }) =>
     actions.travel({ kind: 'step', by: 'decision', direction });
 
-function nextRule({ app: { store, actions } }: Here): void {
+function nextMode({ app: { store, actions } }: KeyContext): void {
   const state = store.getState();
   if (state.asked === 'rule') actions.proceed();
-  else actions.setMode(MODES[(MODES.indexOf(ruleNow(state)) + 1) % MODES.length] ?? 'cp');
+  else actions.setMode(MODES[(MODES.indexOf(currentMode(state)) + 1) % MODES.length] ?? 'cp');
 }
 
-/** In the order of the list; those without keys are heard elsewhere. */
-export const COMMANDS: readonly Command[] = [
+/** In display order. Commands without `keys` are handled elsewhere. */
+export const KEY_COMMANDS: readonly KeyCommand[] = [
   { says: 'enter', shown: 'enter' },
   {
     says: 'cuts',
@@ -90,7 +94,7 @@ export const COMMANDS: readonly Command[] = [
     keys: Object.fromEntries('123456789'.split('').map((key, index) => [key, cuts(index)])),
   },
   { says: 'zero', shown: '0', keys: { '0': ({ app }) => app.actions.repairAll() } },
-  { says: 'm', shown: 'M', keys: { m: nextRule } },
+  { says: 'm', shown: 'M', keys: { m: nextMode } },
   { says: 'pay', shown: 'Q / W', keys: { q: pays(0), w: pays(1) } },
   { says: 'undo', shown: 'U', keys: { u: ({ app }) => app.actions.undo() } },
   { says: 'redo', shown: 'Shift + U', keys: { 'shift+u': ({ app }) => app.actions.redo() } },
@@ -106,51 +110,59 @@ export const COMMANDS: readonly Command[] = [
     repeats: true,
   },
   { says: 'leap', shown: '[ ]', keys: { '[': steps(-1), ']': steps(1) } },
-  { says: 'beside', shown: 'S', keys: { s: ({ app }) => turnSideBySide(app) } },
+  { says: 'beside', shown: 'S', keys: { s: ({ app }) => toggleSideBySide(app) } },
   { says: 'a', shown: 'A', keys: { a: ({ app }) => app.actions.setSpeed('auto') } },
   {
     says: 'zoom',
     shown: '+ / −',
-    // '=' is the same key without Shift.
-    keys: { '+': closer, '=': closer, '-': looks((view) => zoomed(view, MIDDLE, 1 / ZOOM), false) },
+    // '=' is the '+' key without Shift.
+    keys: {
+      '+': closer,
+      '=': closer,
+      '-': changesView((view) => zoomedView(view, MIDDLE, 1 / ZOOM), false),
+    },
     repeats: true,
   },
   {
     says: 'pan',
     shown: '← ↑ ↓ →',
     keys: {
-      arrowleft: looks((view) => panned(view, PAN, 0)),
-      arrowright: looks((view) => panned(view, -PAN, 0)),
-      arrowup: looks((view) => panned(view, 0, PAN)),
-      arrowdown: looks((view) => panned(view, 0, -PAN)),
+      arrowleft: changesView((view) => panned(view, PAN, 0)),
+      arrowright: changesView((view) => panned(view, -PAN, 0)),
+      arrowup: changesView((view) => panned(view, 0, PAN)),
+      arrowdown: changesView((view) => panned(view, 0, -PAN)),
     },
     repeats: true,
   },
-  { says: 'whole', shown: 'home', keys: { home: looks(() => WHOLE) }, repeats: true },
+  { says: 'whole', shown: 'home', keys: { home: changesView(() => WHOLE) }, repeats: true },
   { says: 'escape', shown: 'escape' },
 ];
 
-/** Panels that a key opens and closes. */
+/** Shortcuts that toggle a panel. */
 export const PANEL_KEYS: readonly (readonly [key: string, panel: Panel])[] = Object.entries(
   PANELS,
 ).flatMap(([panel, known]) => ('key' in known ? [[known.key, panel as Panel] as const] : []));
 
 const toggles =
-  (panel: Panel): Act =>
+  (panel: Panel): KeyHandler =>
   ({ app: { store, actions } }) =>
     actions.openPanel(store.getState().panel === panel ? null : panel);
 
-const ACTS: ReadonlyMap<string, { readonly act: Act; readonly repeats: boolean }> = new Map([
-  ...COMMANDS.flatMap(({ keys = {}, repeats = false }) =>
-    Object.entries(keys).map(([key, act]) => [key, { act, repeats }] as const),
-  ),
-  ...PANEL_KEYS.map(([key, panel]) => [key, { act: toggles(panel), repeats: false }] as const),
-]);
+const HANDLERS: ReadonlyMap<string, { readonly act: KeyHandler; readonly repeats: boolean }> =
+  new Map([
+    ...KEY_COMMANDS.flatMap(({ keys = {}, repeats = false }) =>
+      Object.entries(keys).map(([key, act]) => [key, { act, repeats }] as const),
+    ),
+    ...PANEL_KEYS.map(([key, panel]) => [key, { act: toggles(panel), repeats: false }] as const),
+  ]);
 
-/** Does what a key is for; whether it meant something. A key held down is one press, but for some. */
-export function obey({ key, shiftKey, repeat }: KeyboardEvent, here: Here): boolean {
+/** Runs the key's command and returns whether it was handled. Ignores auto-repeat unless the command allows it. */
+export function runShortcut(
+  { key, shiftKey, repeat }: KeyboardEvent,
+  context: KeyContext,
+): boolean {
   const name = key.toLowerCase();
-  const known = (shiftKey && ACTS.get(`shift+${name}`)) || ACTS.get(name);
+  const known = (shiftKey && HANDLERS.get(`shift+${name}`)) || HANDLERS.get(name);
   if (!known || (repeat && !known.repeats)) return false;
-  return (here.screen.getState().keys[name] ?? known.act)(here) !== false;
+  return (context.screen.getState().keys[name] ?? known.act)(context) !== false;
 }

@@ -1,12 +1,12 @@
-/** What every component may ask for: the application, the words, and the screen's own small state. */
+/** React context for all components: the app, the messages and the UI-only state. */
 import { createContext, use } from 'react';
 import { useStore } from 'zustand';
 import type { StoreApi } from 'zustand/vanilla';
 import type { SystemRecord, SystemText } from '../../engine/internal.ts';
 import type { App } from '../../store/state/app.ts';
 import type { Actions, Language, State } from '../../store/state/state.ts';
-import type { Messages } from '../../words/en.ts';
-import type { KeptName } from '../../words/kept/record.ts';
+import type { Messages } from '../../i18n/en.ts';
+import type { ValueKind } from '../../i18n/datatypes/record.ts';
 import type { Screen } from './screen.ts';
 
 export interface ShellContext {
@@ -18,27 +18,27 @@ export interface ShellContext {
   /** The system that the run belongs to, with its text in the current language. */
   readonly system?: { readonly record: SystemRecord; readonly text: SystemText } | undefined;
   readonly words: Messages;
-  /** What `words` are about, where that is no money. */
-  readonly kept?: KeptName;
+  /** The kind of value that `words` describe, if it is not money. */
+  readonly kept?: ValueKind;
   /** Those words are on their way: nothing is said meanwhile. */
   readonly wordless?: boolean;
-  /** The language of `words`; follows `State.language` once its file is here. */
+  /** The language of `words`. Follows `State.language` once its catalogue has loaded. */
   readonly language: Language;
   readonly screen: StoreApi<Screen>;
-  /** The first still, before any script: what can be pressed keeps its press by itself. */
+  /** True when prerendering the static first frame, whose controls must record presses without scripts. */
   readonly still?: boolean;
 }
 
 export const Shell = createContext<ShellContext | null>(null);
 
-/** Throws when a component stands outside the shell: a mistake of ours, never of a user. */
+/** Throws if used outside the Shell provider, which is a programming error. */
 export function useShell(): ShellContext {
   const shell = use(Shell);
   if (!shell) throw new Error('outside the shell');
   return shell;
 }
 
-export const useWords = (): Messages => useShell().words;
+export const useMessages = (): Messages => useShell().words;
 export const useActions = (): Actions => useShell().app.actions;
 
 /** Subscribes to one part of the state; the selector must return a stable value. */

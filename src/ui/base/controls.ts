@@ -2,12 +2,12 @@
 import { useEffect, useMemo } from 'react';
 import { changesTo, comparedChoices, optionInForce, slidersOf } from '../../store/run/choices.ts';
 import type { Chosen, Control, Option } from '../../store/run/choices.ts';
-import { ruleNow } from '../../store/run/main-service.ts';
+import { currentMode } from '../../store/run/main-service.ts';
 import type { App } from '../../store/state/app.ts';
 import { useApp, useShell } from './context.ts';
 import type { ShellContext } from './context.ts';
 import { takeKeys } from './keys.ts';
-import { turnSideBySide } from './side-by-side.ts';
+import { toggleSideBySide } from './side-by-side.ts';
 import { useSystems } from './systems.ts';
 
 type Naming = Pick<ShellContext, 'system' | 'words'>;
@@ -50,7 +50,7 @@ export function useChoiceKey(control: Control): void {
       const next = options[(options.findIndex((one) => one === now) + 1) % options.length];
       if (next) choose(app, control, next);
     };
-    return takeKeys(screen, { m, s: () => turnSideBySide(app, system) });
+    return takeKeys(screen, { m, s: () => toggleSideBySide(app, system) });
   }, [app, screen, system, control]);
 }
 
@@ -79,7 +79,7 @@ export function runName(shell: Naming, run: Chosen, all: readonly Chosen[]): Run
       return step ? [labelOf(shell, slider, step).name] : [];
     })
     .join(', ');
-  const mode = ruleNow(run);
+  const mode = currentMode(run);
   const option = optionInForce(choices, run) ?? { id: mode, mode, settings: [] };
   const { name, gloss = '' } = labelOf(shell, choices, option);
   if (steps === '') return { name, detail: option.mode ? undefined : gloss };

@@ -1,8 +1,8 @@
-/** A text to be taken along whole: copied or sent by a button, else selected for the hand. */
+/** A read-only text field with Copy and Share buttons. Falls back to selecting the text. */
 import { useRef, useState } from 'react';
 import type { ReactNode } from 'react';
 
-/** Plain http has no clipboard, and a frame may forbid it: the old way takes what is selected. */
+/** Falls back to execCommand, because the Clipboard API is missing over HTTP and may be blocked in a frame. */
 async function copiedFrom(field: HTMLInputElement): Promise<boolean> {
   try {
     await navigator.clipboard.writeText(field.value);
@@ -21,8 +21,8 @@ function select(field: HTMLInputElement): void {
   field.select();
 }
 
-/** Who gives it up has nothing to be told. */
-const isChangeOfMind = (error: unknown): boolean =>
+/** True if the user dismissed the share dialog, which needs no error message. */
+const isCancelled = (error: unknown): boolean =>
   error instanceof DOMException && error.name === 'AbortError';
 
 export function CopyField(props: {
@@ -30,24 +30,24 @@ export function CopyField(props: {
   readonly text: string;
   readonly copy: string;
   readonly says: { readonly copied: string; readonly copyFailed: string };
-  /** Of a link that can be sent as well, where the device has a way. */
+  /** Adds a Share button for a link, if the device supports the Web Share API. */
   readonly send?: { readonly name: string; readonly title: string; readonly failed: string };
   readonly more?: ReactNode;
 }) {
   const { text, says, send } = props;
   const field = useRef<HTMLInputElement>(null);
-  const [said, setSaid] = useState({ of: '', how: '' });
-  const tell = (how: string) => setSaid({ of: text, how });
+  const [status, setStatus] = useState({ of: '', how: '' });
+  const report = (how: string) => setStatus({ of: text, how });
   const copy = async () => {
-    if (field.current) tell((await copiedFrom(field.current)) ? says.copied : says.copyFailed);
+    if (field.current) report((await copiedFrom(field.current)) ? says.copied : says.copyFailed);
   };
   const share = async ({ title, failed }: NonNullable<typeof send>) => {
     try {
       await navigator.share({ title, url: text });
     } catch (error) {
-      if (isChangeOfMind(error) || !field.current) return;
+      if (isCancelled(error) || !field.current) return;
       select(field.current);
-      tell(failed);
+      report(failed);
     }
   };
   return (
@@ -73,8 +73,8 @@ export function CopyField(props: {
         )}
         {props.more}
       </div>
-      {/* Another choice makes another link: that one is not copied yet. */}
-      <output>{said.of === text && said.how}</output>
+      {/* Hide the status once the text changes, since the new text has not been copied. */}
+      <output>{status.of === text && status.how}</output>
     </>
   );
 }

@@ -1,4 +1,4 @@
-/** Named facts and small tables, as all parts of the inspector and the model card print them. */
+/** Small tables shared by the inspector and the model card. */
 import type { ReactNode } from 'react';
 
 export type Fact = readonly [label: string, value: ReactNode];
@@ -26,7 +26,7 @@ export function FactTable({
   );
 }
 
-/** A table with column heads; the first cell of a row is its head. */
+/** A table with column headers, in which each row's first cell is its row header. */
 export function RowTable({
   caption,
   heads,

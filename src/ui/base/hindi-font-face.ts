@@ -1,19 +1,19 @@
-/** The font, named only when this module is fetched: the device lacks Hindi or the rupee's sign. */
+/** Declares the Devanagari web font. Lazy-loaded only if the device lacks Hindi glyphs or the rupee sign. */
 import '@fontsource-variable/noto-sans-devanagari/wght.css';
 import type { Language } from '../../store/state/state.ts';
 
-/** As `--sans` has it, behind all that the device has itself. */
+/** Must match the name in `--sans`, where it follows the system fonts. */
 const FAMILY = 'Noto Sans Devanagari Variable';
-/** Boxes are worse than waiting, and waiting for ever is worse than boxes. */
+/** How long to wait for the font before rendering with missing glyphs. */
 const LONGEST_WAIT_MS = 3000;
 
-/** Resolves once both weights can be drawn, or when it has taken too long. */
+/** Resolves once both font weights have loaded, or after a timeout. */
 export async function hindiFontLoaded(language: Language): Promise<void> {
-  // Each is in a file of its own.
+  // The rupee sign and the Devanagari letters are in separate font files.
   const letters = language === 'hi' ? '₹अ' : '₹';
   const weight = (value: number) => document.fonts.load(`${value} 16px "${FAMILY}"`, letters);
   const late = new Promise((resolve) => setTimeout(resolve, LONGEST_WAIT_MS));
   const both = Promise.all([weight(400), weight(700)]);
-  // A font that cannot be fetched is no reason to say nothing.
+  // Render the page even if the font fails to load.
   await Promise.race([both, late]).catch(() => undefined);
 }

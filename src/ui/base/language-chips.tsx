@@ -1,24 +1,24 @@
-/** The three languages, each by its own name. */
+/** Language picker. Each language is labelled with its native name. */
 import { useId } from 'react';
 import type { ReactNode } from 'react';
-import { LANGUAGES } from '../../words/load.ts';
-import type { WordsLanguage } from '../../words/load.ts';
-import { useActions, useShell, useWords } from './context.ts';
-import { Drawn } from './icons/drawn.tsx';
+import { LANGUAGE_CHOICES } from '../../i18n/load.ts';
+import type { Language } from '../../i18n/load.ts';
+import { useActions, useShell, useMessages } from './context.ts';
+import { DrawnText } from './icons/drawn.tsx';
 
 export function LanguageChips({ onChoose }: { readonly onChoose?: () => void }) {
-  const words = useWords();
+  const words = useMessages();
   const actions = useActions();
   const { language, still } = useShell();
   const group = useId();
-  const choose = (id: WordsLanguage) => {
+  const choose = (id: Language) => {
     actions.setLanguage(id);
     onChoose?.();
   };
   return (
     <fieldset className="chips">
       <legend className="sr-only">{words.language.label}</legend>
-      {LANGUAGES.map(({ id, name }) =>
+      {LANGUAGE_CHOICES.map(({ id, name }) =>
         still === true ? (
           <EarlyPress
             key={id}
@@ -28,7 +28,7 @@ export function LanguageChips({ onChoose }: { readonly onChoose?: () => void }) 
             value={id}
             checked={id === language}
           >
-            <Drawn text={name} />
+            <DrawnText text={name} />
           </EarlyPress>
         ) : (
           <button
@@ -39,7 +39,7 @@ export function LanguageChips({ onChoose }: { readonly onChoose?: () => void }) 
             aria-pressed={id === language}
             onClick={() => choose(id)}
           >
-            <Drawn text={name} />
+            <DrawnText text={name} />
           </button>
         ),
       )}
@@ -48,8 +48,8 @@ export function LanguageChips({ onChoose }: { readonly onChoose?: () => void }) 
 }
 
 /**
- * A control that keeps its press by itself until the script is there (`page/top/early-presses.ts`): the same
- * chip to look at, a radio or a checkbox below.
+ * A chip backed by a native radio or checkbox, which records a press until the script loads
+ * (`page/top/early-presses.ts`).
  */
 export function EarlyPress(props: {
   readonly type: 'radio' | 'checkbox';

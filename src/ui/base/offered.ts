@@ -1,12 +1,12 @@
-/** What a phone's button does by itself: pay, announce, like; or look, for who only looks. */
+/** The default action of a phone's button: pay, announce or like, or read for read-only clients. */
 import type { Scenario } from '../../engine/index.ts';
-import { CHANGES, lookedAt } from '../../store/run/looked.ts';
-import type { KeptName } from '../../store/run/looked.ts';
+import { CHANGES, focusOf } from '../../store/run/focus.ts';
+import type { StoredValueKind } from '../../store/run/focus.ts';
 import type { App } from '../../store/state/app.ts';
 import type { Screen } from './screen.ts';
 
-/** Where one is all that makes sense, nobody is asked to choose. */
-const AMOUNTS: Readonly<Partial<Record<KeptName, readonly number[]>>> = {
+/** Selectable amounts per kind of value. Unlisted kinds always use 1, with no picker. */
+const AMOUNTS: Readonly<Partial<Record<StoredValueKind, readonly number[]>>> = {
   rupees: [50, 100, 200, 300, 400, 500],
   minutes: [2, 4, 6, 9, 11, 15],
   platform: [1, 2, 3, 4, 5, 6],
@@ -19,14 +19,14 @@ const POSTINGS = [20, 50, 100, 150, 200, 300, 400, 600];
 const TRANSFERS = [100, 300, 2000, 9000];
 const MOST_PAYEES = 8;
 const ONE = [1];
-/** Rivals' first amounts differ, else both sides would show the same. */
+/** Default amount index of the first two phones. They differ so that the two sides diverge visibly. */
 const FIRST = [4, 3];
 
-type Seen = Pick<App, 'store' | 'frame'>;
+type AppView = Pick<App, 'store' | 'frame'>;
 
 export const amountsFor = ({ store }: Pick<App, 'store'>): readonly number[] => {
-  const { kept, addsUp } = lookedAt(store.getState().scenario);
-  return addsUp && kept === 'rupees' ? POSTINGS : (AMOUNTS[kept] ?? ONE);
+  const { kept: valueKind, addsUp } = focusOf(store.getState().scenario);
+  return addsUp && valueKind === 'rupees' ? POSTINGS : (AMOUNTS[valueKind] ?? ONE);
 };
 
 /** Each amount for each payee: the other phones, the last first, or else other keys of the service. */
@@ -44,48 +44,48 @@ export function transfersOf({ clients, services }: Scenario, client: string) {
 export const transferFor = (all: readonly unknown[], chosen: number | undefined): number =>
   chosen !== undefined && chosen < all.length ? chosen : 1;
 
-export const onlyLooks = ({ store }: Pick<App, 'store'>, client: string): boolean =>
-  CHANGES[lookedAt(store.getState().scenario).kept] === null ||
+export const isReadOnlyClient = ({ store }: Pick<App, 'store'>, client: string): boolean =>
+  CHANGES[focusOf(store.getState().scenario).kept] === null ||
   store.getState().scenario.clients.find(({ id }) => id === client)?.onlyReads === true;
 
 /**
- * Beside other systems never more than the phone's copy holds, unless somebody chose so: rules are compared by
- * what they answer, and "not enough money" is the same answer under each.
+ * The amount on a phone's button. In a comparison, the default is capped at the replica's balance, because "not
+ * enough money" is the same reply in every mode.
  */
-export function offered(
-  { store, frame }: Seen,
+export function offeredAmount(
+  { store, frame }: AppView,
   screen: Screen,
   client: string,
   index: number,
 ): number {
   const { lanes, scenario } = store.getState();
-  const { kept, addsUp } = lookedAt(scenario);
+  const { kept: valueKind, addsUp } = focusOf(scenario);
   const all = amountsFor({ store });
-  // What was chosen for another thing is no amount of this one.
+  // Ignore an amount that was chosen for another kind of value.
   const chosen = all.find((each) => each === screen.amounts[client]);
   const wanted = chosen ?? all[FIRST[index] ?? 1] ?? 1;
-  if (lanes.length === 0 || chosen !== undefined || kept !== 'rupees' || addsUp) return wanted;
+  if (lanes.length === 0 || chosen !== undefined || valueKind !== 'rupees' || addsUp) return wanted;
   const owner = scenario.clients.find(({ id }) => id === client);
   const slots = Object.entries(scenario.services).flatMap(([id, { hosts }]) =>
     hosts.map((host) => id === owner?.service && host === owner.host),
   );
   const held = frame()?.replicas[slots.indexOf(true)]?.value ?? 0;
-  // Together more than there is, and not the same: else both sides would show one number.
+  // The amounts differ and together exceed the balance, so that the two sides diverge.
   return held > 0 ? Math.min(wanted, Math.ceil(held / (index + 1))) : wanted;
 }
 
-/** Presses it. */
+/** Performs the default action of the phone's button. */
 export function press(
-  app: Seen & Pick<App, 'actions'>,
+  app: AppView & Pick<App, 'actions'>,
   screen: Screen,
   client: string,
   index: number,
 ): void {
   const { scenario } = app.store.getState();
-  if (onlyLooks(app, client)) app.actions.check(client);
-  else if (lookedAt(scenario).isTransfer) {
+  if (isReadOnlyClient(app, client)) app.actions.check(client);
+  else if (focusOf(scenario).isTransfer) {
     const all = transfersOf(scenario, client);
     const fields = all[transferFor(all, screen.transfers?.[client])];
     if (fields) app.actions.change(client, { kind: 'act', name: 'pay-to', fields });
-  } else app.actions.pay(client, offered(app, screen, client, index));
+  } else app.actions.pay(client, offeredAmount(app, screen, client, index));
 }

@@ -1,13 +1,13 @@
-/** Switches the other mode's dashed lines on and off. */
+/** Toggles the dashed lines that show the other mode's metrics. */
 import { useState } from 'react';
 import { useShallow } from 'zustand/shallow';
-import { useActions, useApp, useWords } from './context.ts';
+import { useActions, useApp, useMessages } from './context.ts';
 
 export function OtherModeSwitch(props: { readonly label: (p: { mode?: string }) => string }) {
-  const { rules } = useWords();
+  const { rules } = useMessages();
   const { setShowOtherMode } = useActions();
   const [isOn, mode] = useApp(useShallow((state) => [state.showOtherMode, state.otherMode?.mode]));
-  // Where no other mode is simulated there is nothing to switch off, but focus must not lose its place.
+  // The switch hides when no other mode is simulated, but not while it has keyboard focus.
   const [hasFocus, setFocus] = useState(false);
   if (isOn && !mode && !hasFocus) return null;
   return (

@@ -1,10 +1,10 @@
-/** While another moment or run is on its way: how far it has come, and the way back to what is shown. */
+/** Shows progress while the worker replays to another time or run, with a button to cancel. */
 import { useShallow } from 'zustand/shallow';
-import { useActions, useApp, useWords } from './context.ts';
+import { useActions, useApp, useMessages } from './context.ts';
 import './replay.css';
 
 export function Replaying() {
-  const words = useWords();
+  const words = useMessages();
   const actions = useActions();
   const [replaying, reached, to] = useApp(
     useShallow((state) => [
@@ -14,18 +14,18 @@ export function Replaying() {
     ]),
   );
   if (replaying === null) return null;
-  const told = words.free.replayed({ reached: Math.min(reached, to), to });
+  const progressText = words.free.replayed({ reached: Math.min(reached, to), to });
   return (
     <div className="replay">
       <p>
-        <b>{told}</b> <small>{replaying !== 'blank' && words.free.stillBefore}</small>
+        <b>{progressText}</b> <small>{replaying !== 'blank' && words.free.stillBefore}</small>
       </p>
       {replaying !== 'bound' && (
         <button type="button" className="replay-stop" onClick={actions.giveUp}>
           {words.buttons.giveUp}
         </button>
       )}
-      <progress aria-label={told} max={to} value={reached} />
+      <progress aria-label={progressText} max={to} value={reached} />
     </div>
   );
 }

@@ -1,7 +1,7 @@
-/** Hands the browser a file to keep. */
+/** Saves a blob as a file download. */
 
-/** Some browsers fetch it only after the click has been dealt with, or somebody has said where to. */
-const KEPT_MS = 60_000;
+/** Delay before revoking the URL: some browsers read it only after the click or the save dialog. */
+const REVOKE_DELAY_MS = 60_000;
 
 export function saveFile(name: string, content: Blob): void {
   const url = URL.createObjectURL(content);
@@ -9,5 +9,5 @@ export function saveFile(name: string, content: Blob): void {
   link.href = url;
   link.download = name;
   link.click();
-  setTimeout(() => URL.revokeObjectURL(url), KEPT_MS);
+  setTimeout(() => URL.revokeObjectURL(url), REVOKE_DELAY_MS);
 }

@@ -1,19 +1,19 @@
 /** The scoreboard of the view on screen: the system's, else what its kind of data calls for. */
 import type { Readings, ScoreboardRow } from '../../engine/internal.ts';
 import { viewIn } from '../../store/run/choices.ts';
-import { lookedAt } from '../../store/run/looked.ts';
-import type { LookedAt } from '../../store/run/looked.ts';
-import type { ControlMessages } from '../../words/load-controls.ts';
+import { focusOf } from '../../store/run/focus.ts';
+import type { Focus } from '../../store/run/focus.ts';
+import type { ControlMessages } from '../../i18n/load-controls.ts';
 import { useApp, useShell } from './context.ts';
 import { textOf } from './controls.ts';
 
-const usualReadings = ({ service }: LookedAt) =>
+const usualReadings = ({ service }: Focus) =>
   ({
     reconciliation: { measure: 'discrepancyAmount', service, unit: 'rupees' },
     moneyCreated: { measure: 'moneyCreated', unit: 'rupees' },
   }) as const satisfies Readings;
 
-const USUAL_ROWS: Readonly<Record<NonNullable<LookedAt['audit']>, ScoreboardRow>> = {
+const USUAL_ROWS: Readonly<Record<NonNullable<Focus['audit']>, ScoreboardRow>> = {
   reconciliation: { reading: 'reconciliation' },
   moneyCreated: { reading: 'moneyCreated', must: ['moneyCreated', 'is', 0] },
 };
@@ -31,7 +31,7 @@ export function useScoreboard(says: ControlMessages['cases'] | undefined): {
     const labelOf = (name: string): string => textOf(shell, `reading.${name}`) ?? name;
     return { rows, readings: record.readings, labelOf };
   }
-  const looked = lookedAt(scenario);
+  const looked = focusOf(scenario);
   const { audit } = looked;
   return {
     rows: audit ? [USUAL_ROWS[audit]] : [],

@@ -1,43 +1,40 @@
-/**
- * What only the screen knows: the amounts on the phones' buttons, which part of a panel is open and
- * which part of the map is looked at.
- */
+/** UI-only state, such as the amounts on the phones' buttons, the open panel section and the map view. */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
-import { WHOLE } from '../../view/view.ts';
-import type { View } from '../../view/view.ts';
-import type { Term } from '../../words/glossary/terms.ts';
+import { WHOLE } from '../../render/view.ts';
+import type { MapViewTransform } from '../../render/view.ts';
+import type { Term } from '../../i18n/glossary/terms.ts';
 
-/** Media query: a panel stands beside the map, and does not cover it. */
+/** Media query that matches when a panel fits beside the map instead of covering it. */
 export const BESIDE_MAP = '(min-width: 56.25em) and (min-height: 37.5em)';
 
-/** What Break more is aimed at: its part, and the copy and the cable chosen last. */
-export interface Aim {
+/** The faults panel's selection: the open section, and the last replica and link chosen. */
+export interface FaultSelection {
   readonly part: 'copy' | 'cable' | 'pair' | 'weather' | 'phone' | 'message';
   readonly host: string | null;
   readonly fibre: string | null;
 }
 
 export interface Screen {
-  /** Client id -> what its button pays, or announces; absent = the first that are offered. */
+  /** Client id -> amount that its button pays or announces. Defaults to the first amount offered. */
   readonly amounts: Readonly<Record<string, number>>;
   /** By client id, which of its transfers a phone's button makes. */
   readonly transfers?: Readonly<Record<string, number>>;
-  /** The part of the numbers that is asked for. */
+  /** The section of the measurements to bring into view. */
   readonly section: 'none' | 'promises';
-  readonly view: View;
-  /** Whose phones the two cards show, where there are more; '' = nobody chose. */
+  readonly view: MapViewTransform;
+  /** Client ids shown on the two phone cards when there are more than two phones. '' means the default. */
   readonly cards: readonly [first: string, second: string];
   /** The phone that was chosen last, and the latest operation at that time: a newer one takes the trail over. */
   readonly followed?: { readonly client: string; readonly since: number | undefined };
-  /** Shown to a room: all of it larger. */
+  /** True in presenter view, which enlarges everything. */
   readonly room: boolean;
-  /** What a clicker's last step led to, said in the caption's place. */
+  /** Result of the presentation remote's last step, shown in place of the caption. */
   readonly told: string | null;
-  /** A line is being drawn on the map: nothing may move it. */
+  /** True while the user draws a cut on the map. The map must not move meanwhile. */
   readonly drawing: boolean;
-  readonly aim: Aim;
-  /** The host whose sign tells what comes of what is being shown. */
+  readonly aim: FaultSelection;
+  /** The host whose value label is highlighted during a demo. */
   readonly look: string | null;
   /** The try that is playing, and the key of its latest caption; `over`: its ending is on screen. */
   readonly showing: {
@@ -51,23 +48,23 @@ export interface Screen {
     readonly name: string;
     readonly press: () => void;
   } | null;
-  /** Who takes a clicker's presses in place of the run: a lesson. */
+  /** Set by an open lesson to handle the presentation remote's presses instead of the run. */
   readonly leader?: ((direction: 1 | -1) => void) | undefined;
-  /** The open lesson has no bet, now or next, that the map could give away. */
+  /** True if the open lesson has no current or upcoming prediction that the map could give away. */
   readonly betSettled: boolean;
-  /** A storm in the hand, not yet let go: how long it will last, in micros. */
+  /** Duration in microseconds of the storm being aimed but not yet released, or null. */
   readonly storm: number | null;
   /** The name of the system or the lesson on screen, for the document's title. */
   readonly subject: string | null;
-  /** The glossary entry that lies over the page. */
+  /** The glossary entry open over the page, or null. */
   readonly term: Term | null;
   /** The reading whose cases were asked for last. */
   readonly cases: string | null;
-  /** Single keys that do something else with the system on screen. */
+  /** Single-key shortcuts that the system on screen overrides. */
   readonly keys: Readonly<Record<string, () => void>>;
 }
 
-/** The two phones that have a card: those chosen, else the first ones. */
+/** The two phones shown as cards: the selected phones, or else the first two. */
 export function shownPhones<T extends { readonly client: string }>(
   { cards }: Screen,
   phones: readonly T[],

@@ -1,7 +1,7 @@
 /** The page's catalogue with the names that a system's text gives to its places, people and services. */
 import type { Scenario } from '../../engine/index.ts';
-import type { Messages } from '../../words/en.ts';
-import { placeName } from '../../words/names.ts';
+import type { Messages } from '../../i18n/en.ts';
+import { placeName } from '../../i18n/names.ts';
 
 type Table = Readonly<Record<string, string>>;
 

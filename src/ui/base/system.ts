@@ -2,7 +2,7 @@
 import { useEffect, useMemo } from 'react';
 import { PLACEHOLDER, readingsIn } from '../../engine/internal.ts';
 import type { CaseGroup, NamedReading, Readings } from '../../engine/internal.ts';
-import { count, rupees, shortTime } from '../../words/format.ts';
+import { count, rupees, shortTime } from '../../i18n/format.ts';
 import { useActions, useApp, useShell } from './context.ts';
 
 export type Values = Readonly<Record<string, number | null>>;

@@ -1,4 +1,4 @@
-/** Every system on screen: the page's own, and those shown beside it. */
+/** All systems on screen: the main system, then the compared systems. */
 import { useCallback, useMemo, useSyncExternalStore } from 'react';
 import type { App } from '../../store/state/app.ts';
 import { useApp, useShell } from './context.ts';
@@ -6,20 +6,20 @@ import { useApp, useShell } from './context.ts';
 export function useSystems(): readonly App[] {
   const shell = useShell();
   const app = shell.page ?? shell.app;
-  const lanes = useApp((state) => state.lanes);
-  // The runs beside change with the list that the page knows of.
-  return useMemo(() => [app, ...(lanes.length > 0 ? app.lanes() : [])], [app, lanes]);
+  const comparedRuns = useApp((state) => state.lanes);
+  // `app.lanes()` changes only when the store's list of compared runs changes.
+  return useMemo(() => [app, ...(comparedRuns.length > 0 ? app.lanes() : [])], [app, comparedRuns]);
 }
 
-/** What is asked of all of them, whenever one changes; the answer must be a stable value. */
-export function useEverySystem<T>(ask: (apps: readonly App[]) => T): T {
+/** Selects a value from all systems' stores and updates when any changes. `select` must return a stable value. */
+export function useEverySystem<T>(select: (apps: readonly App[]) => T): T {
   const apps = useSystems();
   const subscribe = useCallback(
-    (hear: () => void) => {
-      const stops = apps.map(({ store }) => store.subscribe(hear));
-      return () => stops.forEach((stop) => stop());
+    (listener: () => void) => {
+      const unsubscribers = apps.map(({ store }) => store.subscribe(listener));
+      return () => unsubscribers.forEach((unsubscribe) => unsubscribe());
     },
     [apps],
   );
-  return useSyncExternalStore(subscribe, () => ask(apps));
+  return useSyncExternalStore(subscribe, () => select(apps));
 }

@@ -3,18 +3,18 @@ import { Fragment, cloneElement, createElement, isValidElement, useEffect, useMe
 import type { ReactNode } from 'react';
 import { PAGES } from '../../store/state/destinations.ts';
 import type { State } from '../../store/state/state.ts';
-import { findTerms } from '../../words/glossary/terms.ts';
-import type { Term } from '../../words/glossary/terms.ts';
+import { findTerms } from '../../i18n/glossary/terms.ts';
+import type { Term } from '../../i18n/glossary/terms.ts';
 import { useApp, useShell } from './context.ts';
 import './terms.css';
 
 const PROSE = /^(p|li|dt|dd|td)$/;
-/** Controls, and the elements that hold code or users' own text. */
+/** Tags never searched for terms: controls, and elements that hold code or user-written text. */
 const NEVER = /^(a|button|label|summary|select|textarea|svg|code|bdi)$/;
 
 /**
- * A text, or markup, with its terms linked. In markup only prose is linked, and other components are not
- * entered. `isOurs`: false leaves users' own text as it is.
+ * Links the glossary terms in a string or in markup. In markup, only prose elements are linked and child
+ * components are skipped. Pass `isOurs` false to leave user-written text unchanged.
  */
 export function linkTerms(node: ReactNode, isOurs = true): ReactNode {
   return isOurs ? linked(createElement(Fragment, null, node), typeof node === 'string') : node;
@@ -27,12 +27,12 @@ function linked(node: ReactNode, isProse: boolean): ReactNode {
   const tag = node.type === Fragment ? '' : node.type;
   const { children } = node.props;
   if (typeof tag !== 'string' || NEVER.test(tag) || children === undefined) return node;
-  // Passed one by one, static children need no keys.
+  // Children passed as separate arguments need no React keys.
   const inside = [children].flat().map((one) => linked(one, isProse || PROSE.test(tag)));
   return cloneElement(node, undefined, ...inside);
 }
 
-/** The names in a user's own scenario stand in our sentences, and may be spelled like a term. */
+/** Terms that match a name in a user-defined scenario. Such names appear in messages and must not be linked. */
 function termsNamedIn(scenario: State['run']['scenario']): readonly Term[] {
   if (typeof scenario === 'string') return [];
   const { name, services, sites, hosts, clients, fibres, cuts } = scenario;
@@ -52,7 +52,7 @@ function Text({ text }: { readonly text: string }) {
       <TermLink key={term} term={term} text={text.slice(from, to)} />,
     ]);
     const all = [...parts, text.slice(links.at(-1)!.to)].filter((part) => part !== '');
-    // One box, even in a flex container, and one that no style sheet selects.
+    // A custom element keeps the text in one box inside a flex container and matches no CSS rule.
     return all.length === 1 ? all : createElement('linked-text', null, all);
   }, [text, scenario]);
 }
@@ -64,11 +64,11 @@ function TermLink({ term, text }: { readonly term: Term; readonly text: string }
     return relinkSoon;
   }, []);
   return (
-    // `relink` gives it an address, and with that its role and its keys.
+    // `relink` sets the href, which provides the link role and keyboard handling.
     // oxlint-disable-next-line jsx-a11y/anchor-is-valid, jsx-a11y/click-events-have-key-events, jsx-a11y/no-static-element-interactions
     <a
       data-term={term}
-      // A pointer leaves the focus where it is, so that Enter still leads on in a lesson.
+      // Keep the focus where it is on a click, so that Enter still advances a lesson.
       onMouseDown={(event) => event.currentTarget.href && event.preventDefault()}
       onClick={(event) => {
         if (!event.currentTarget.href) return;
@@ -82,7 +82,7 @@ function TermLink({ term, text }: { readonly term: Term; readonly text: string }
   );
 }
 
-/** Where a component's text may end up: in a control, or on paper. */
+/** Containers in which terms are not linked: controls and the printed handout. */
 const UNLINKED = 'button, label, summary, .handout';
 
 let isDue = false;
@@ -93,8 +93,9 @@ function relinkSoon(): void {
 }
 
 /**
- * Only the document knows which occurrence is the first. Only an attribute changes, so nothing is rendered
- * again and a live region has nothing new to announce. A dialog and a fold are each a screen of their own.
+ * Sets href on the first visible occurrence of each term, which only the DOM can identify. Changing only an
+ * attribute avoids re-rendering and live-region announcements. Each dialog and details element counts as a
+ * separate screen.
  */
 function relink(): void {
   isDue = false;
@@ -111,6 +112,6 @@ function relink(): void {
   }
 }
 
-/** An entry's own heading counts even while its fold is closed. Safari before 17.4 cannot tell. */
+/** A glossary entry's heading counts as visible even when collapsed. Safari before 17.4 lacks `checkVisibility`. */
 const isShown = (one: HTMLElement): boolean =>
   one.localName !== 'a' || (one.checkVisibility?.({ visibilityProperty: true }) ?? true);

@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
 import { useShell } from './context.ts';
 
-/** Names the system or the lesson on screen in the document's title. Their names are fetched late. */
+/** Puts the current system's or lesson's name, which is lazy-loaded, in the document title. */
 export function useSubject(subject: string | null): void {
   const { screen } = useShell();
   useEffect(() => {

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Run } from '../../engine/index.ts';
-import { isSame } from '../../engine/internal.ts';
+import { isSameRunPart } from '../../engine/internal.ts';
 import { OPENING_SCENARIO } from '../../store/run/first-run.ts';
 import type { ShellContext } from './context.ts';
 
@@ -11,7 +11,7 @@ export function useWithSystem(shell: ShellContext): ShellContext {
   const now = useStore(app.store, ({ run }) => run.scenario);
   // The worker sends a run's own scenario as a new object with every intervention.
   const [scenario, setScenario] = useState(now);
-  if (!isSame(now, scenario)) setScenario(now);
+  if (!isSameRunPart(now, scenario)) setScenario(now);
   const [loaded, setLoaded] = useState<{ of: Run['scenario']; system: ShellContext['system'] }>();
   useEffect(() => {
     if (typeof scenario === 'string' ? scenario === OPENING_SCENARIO : !scenario.system)
@@ -24,5 +24,7 @@ export function useWithSystem(shell: ShellContext): ShellContext {
       wanted = false;
     };
   }, [app, scenario, language]);
-  return loaded?.system && isSame(loaded.of, now) ? { ...shell, system: loaded.system } : shell;
+  return loaded?.system && isSameRunPart(loaded.of, now)
+    ? { ...shell, system: loaded.system }
+    : shell;
 }

@@ -1,5 +1,5 @@
-/** The stages with banks: each bank is one node, drawn well beside the city that its line comes from. */
-import { BANKS } from '../../atlas/india.ts';
+/** Map layout for topologies with banks. Each bank is one node, offset from the city that it links to. */
+import { BANK_DRAWING } from '../../atlas/india.ts';
 import type { MapAtlas } from '../../atlas/mumbai.ts';
 import type { Scenario } from '../../engine/index.ts';
 import type { SignedAtlas } from './use-atlas.ts';
@@ -7,25 +7,25 @@ import type { SignedAtlas } from './use-atlas.ts';
 type Shape = 'wide' | 'phone' | 'low';
 
 export const hasDrawnBanks = ({ sites }: Scenario): boolean =>
-  Object.keys(BANKS.beside).every((bank) => sites.some(({ id }) => id === bank));
+  Object.keys(BANK_DRAWING.beside).every((bank) => sites.some(({ id }) => id === bank));
 
-function standing(
+function placements(
   atlas: SignedAtlas,
   { hosts, clients }: Scenario,
   shape: Shape,
 ): Pick<MapAtlas, 'racks' | 'signs' | 'clients'> {
-  const nodes = [...Object.keys(BANKS.beside).map((id) => ({ id, site: id })), ...hosts];
+  const nodes = [...Object.keys(BANK_DRAWING.beside).map((id) => ({ id, site: id })), ...hosts];
   const racks = nodes.flatMap(({ id, site }) => {
-    const beside = BANKS.beside[site]?.[shape];
+    const beside = BANK_DRAWING.beside[site]?.[shape];
     return beside ? [[id, beside] as const] : [];
   });
-  const signs = Object.entries(BANKS.signs).map(
+  const signs = Object.entries(BANK_DRAWING.signs).map(
     ([id, spots]) =>
       [id, { wide: spots.wide, phone: spots[shape === 'low' ? 'low' : 'phone'] }] as const,
   );
   const people = Object.entries(atlas.clients).map(([id, { at, pin }]) => {
     const site = clients.find((client) => client.id === id)?.site ?? '';
-    return [id, { at, pin: BANKS.pins[site]?.[shape] ?? pin }] as const;
+    return [id, { at, pin: BANK_DRAWING.pins[site]?.[shape] ?? pin }] as const;
   });
   return {
     racks: { ...atlas.racks, ...Object.fromEntries(racks) },
@@ -36,16 +36,16 @@ function standing(
 
 export const withBanks = (atlas: SignedAtlas, scenario: Scenario): SignedAtlas => ({
   ...atlas,
-  // A bank that is cut off takes no land with it.
+  // Isolating a bank does not shade any land.
   rings: atlas.rings.map((ring) => ({
     ...ring,
     hosts: ring.hosts.filter((id) => !id.startsWith('bank-')),
   })),
   cables: atlas.cables.map((cable) => {
-    const bow = BANKS.bows[cable.fibre];
+    const bow = BANK_DRAWING.bows[cable.fibre];
     return bow === undefined ? cable : { ...cable, bow: { wide: bow, phone: bow } };
   }),
-  ...standing(atlas, scenario, 'wide'),
-  phone: standing(atlas, scenario, 'phone'),
-  low: standing(atlas, scenario, 'low'),
+  ...placements(atlas, scenario, 'wide'),
+  phone: placements(atlas, scenario, 'phone'),
+  low: placements(atlas, scenario, 'low'),
 });

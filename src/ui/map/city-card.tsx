@@ -1,47 +1,47 @@
-/** The copies behind one sign: shown while it has focus, and as buttons once it was picked. */
+/** Lists the replicas that share one value label: read-only on focus, as buttons once selected. */
 import { useEffect, useRef, useState } from 'react';
-import type { Point } from '../../view/geometry.ts';
-import type { SignModel } from '../../view/map-model.ts';
-import type { MapLayout, SignBox } from '../../view/layout.ts';
+import type { Point } from '../../render/geometry.ts';
+import type { SignModel } from '../../render/map-model.ts';
+import type { MapLayout, SignBox } from '../../render/layout.ts';
 import { ActionMenu } from './picked-button.tsx';
-import type { StageAction } from './picked-button.tsx';
+import type { MapAction } from './picked-button.tsx';
 import './city-card.css';
 
-/** Room a row takes, in pixels; a finger needs more than an eye. */
+/** Row height in pixels. Rows that are buttons are taller, for touch. */
 const ROW = { shown: 28, picked: 44 } as const;
 const WIDTH = 196;
-const AIR = 8;
-/** The card's own, above its first row. */
-const EDGE = 6;
+const MARGIN = 8;
+/** The card's padding above the first row, in pixels. */
+const PADDING = 6;
 
 const MARKS = { running: '●', refusing: '⊖', 'read-only': '◐', paused: 'Ⅱ', crashed: '✕' } as const;
 
-/** Below its sign where there is room, else above, else beside; never off the stage. */
+/** Places the card below its value label if it fits, else above, else beside; always inside the map. */
 function cornerOf(layout: MapLayout, { rect }: SignBox, height: number): Point {
-  const x = Math.max(AIR, Math.min(layout.width - WIDTH - AIR, rect.x));
-  const below = rect.y + rect.height + AIR;
-  if (below + height <= layout.height - AIR) return { x, y: below };
-  const above = rect.y - AIR - height;
-  if (above >= AIR) return { x, y: above };
-  const right = rect.x + rect.width + AIR;
-  const beside = right + WIDTH <= layout.width - AIR ? right : rect.x - AIR - WIDTH;
+  const x = Math.max(MARGIN, Math.min(layout.width - WIDTH - MARGIN, rect.x));
+  const below = rect.y + rect.height + MARGIN;
+  if (below + height <= layout.height - MARGIN) return { x, y: below };
+  const above = rect.y - MARGIN - height;
+  if (above >= MARGIN) return { x, y: above };
+  const right = rect.x + rect.width + MARGIN;
+  const beside = right + WIDTH <= layout.width - MARGIN ? right : rect.x - MARGIN - WIDTH;
   return {
-    x: Math.max(AIR, beside),
-    y: Math.max(AIR, layout.height - AIR - height),
+    x: Math.max(MARGIN, beside),
+    y: Math.max(MARGIN, layout.height - MARGIN - height),
   };
 }
 
-function Row({ copy }: { copy: SignModel }) {
+function Row({ copy: replica }: { copy: SignModel }) {
   return (
     <>
-      <span className={`city-lamp city-${copy.lamp}`}>{MARKS[copy.lamp]}</span>
-      <span className="city-name">{copy.name}</span>
-      {copy.leader && (
+      <span className={`city-lamp city-${replica.lamp}`}>{MARKS[replica.lamp]}</span>
+      <span className="city-name">{replica.name}</span>
+      {replica.leader && (
         <svg className="city-flag" viewBox="0 0 12 12">
           <path d="M2 12V1h8L8 3.5 10 6H2" />
         </svg>
       )}
-      <b className={copy.stale ? 'city-stale' : undefined}>{copy.value}</b>
+      <b className={replica.stale ? 'city-stale' : undefined}>{replica.value}</b>
     </>
   );
 }
@@ -53,28 +53,28 @@ interface CardProps {
   readonly copies: readonly SignModel[];
 }
 
-/** What focus alone opens; the sign's own name has said it all. */
-export function CityGlance({ layout, box, copies }: CardProps) {
-  const { x, y } = cornerOf(layout, box, copies.length * ROW.shown + 2 * EDGE);
+/** The read-only card shown on focus. Hidden from screen readers: the label's name has the same content. */
+export function CityPreview({ layout, box, copies }: CardProps) {
+  const { x, y } = cornerOf(layout, box, copies.length * ROW.shown + 2 * PADDING);
   return (
     <div className="city-card city-glance" style={{ left: x, top: y, width: WIDTH }} aria-hidden>
-      {copies.map((copy) => (
-        <span key={copy.host} className="city-row">
-          <Row copy={copy} />
+      {copies.map((replica) => (
+        <span key={replica.host} className="city-row">
+          <Row copy={replica} />
         </span>
       ))}
     </div>
   );
 }
 
-/** Where the menu of the copy in row `row` stands. */
+/** Anchor point of the replica menu for the given row. */
 const besideRow = ({ x, y }: Point, row: number): Point => ({
   x: x + WIDTH / 2,
-  y: y + EDGE + (row + 0.5) * ROW.picked,
+  y: y + PADDING + (row + 0.5) * ROW.picked,
 });
 
-/** The menu of one copy; whatever is done there also closes the card. */
-const closing = (action: StageAction, close: () => void): StageAction => {
+/** Wraps a replica's menu actions so that each also closes the card. */
+const closing = (action: MapAction, close: () => void): MapAction => {
   const { more } = action;
   const act = (): void => {
     close();
@@ -83,7 +83,7 @@ const closing = (action: StageAction, close: () => void): StageAction => {
   return { ...action, act, ...(more && { more: more.map((each) => closing(each, close)) }) };
 };
 
-/** The same as buttons, one for each copy, which offer what a sign of one copy does. */
+/** The interactive card: one button per replica, with the actions of a single replica's value label. */
 export function CityCard({
   layout,
   box,
@@ -93,22 +93,22 @@ export function CityCard({
   onCopy,
   onDone,
 }: CardProps & {
-  readonly actionOf: (host: string) => StageAction | null;
-  /** A copy was chosen, as a sign of one copy is tapped. */
+  readonly actionOf: (host: string) => MapAction | null;
+  /** Called when a replica is chosen; equivalent to tapping a single replica's value label. */
   readonly onCopy: (host: string) => void;
   readonly onDone: () => void;
 }) {
   const all = useRef<HTMLFieldSetElement>(null);
   const [chosen, setChosen] = useState<string | null>(null);
   useEffect(() => {
-    // Opened on purpose: the next press should be here.
+    // The user opened the card explicitly, so move the focus into it.
     all.current?.querySelector('button')?.focus({ preventScroll: true });
   }, []);
   useEffect(() => {
     const outside = (event: PointerEvent): void => {
       if (!(event.target instanceof Node && all.current?.contains(event.target))) onDone();
     };
-    // After a touch the focus may be on the sign: Esc closes from there, too.
+    // After a touch the focus may be on the value label; Escape must close the card from there too.
     const escape = (event: KeyboardEvent): void => {
       if (event.key === 'Escape' && !all.current?.contains(document.activeElement)) onDone();
     };
@@ -119,8 +119,8 @@ export function CityCard({
       document.removeEventListener('keydown', escape, true);
     };
   });
-  const corner = cornerOf(layout, box, copies.length * ROW.picked + 2 * EDGE);
-  /** All closes, and the focus within goes back to the sign. */
+  const corner = cornerOf(layout, box, copies.length * ROW.picked + 2 * PADDING);
+  /** Closes the card and menu and returns the focus to the value label. */
   const back = (): void => {
     const own = document.activeElement
       ?.closest('.map-stage')
@@ -131,7 +131,7 @@ export function CityCard({
   const row = copies.findIndex(({ host }) => host === chosen);
   const action = chosen === null ? null : actionOf(chosen);
   return (
-    // It only keeps what happens on it from the map below, and notices when focus has left.
+    // The handlers only stop events from reaching the map and detect loss of focus.
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions
     <fieldset
       ref={all}
@@ -139,23 +139,23 @@ export function CityCard({
       aria-label={sign.name}
       onPointerDown={(event) => event.stopPropagation()}
       onBlur={({ relatedTarget }) => {
-        // After a touch the browser's own mouse press gives focus to the sign that was tapped.
+        // After a touch, the emulated mousedown focuses the tapped value label; that must not close the card.
         const own = relatedTarget?.closest(`[data-host="${sign.host}"]`) ?? null;
         if (relatedTarget && !own && !all.current?.contains(relatedTarget)) onDone();
       }}
     >
       <div className="city-card" style={{ left: corner.x, top: corner.y, width: WIDTH }}>
-        {copies.map((copy) => (
+        {copies.map((replica) => (
           <button
-            key={copy.host}
+            key={replica.host}
             type="button"
             className="city-row"
-            aria-label={copy.label}
-            aria-expanded={actionOf(copy.host) ? copy.host === chosen : undefined}
+            aria-label={replica.label}
+            aria-expanded={actionOf(replica.host) ? replica.host === chosen : undefined}
             onClick={() => {
-              const offers = actionOf(copy.host) !== null;
-              onCopy(copy.host);
-              if (offers) setChosen(copy.host);
+              const offers = actionOf(replica.host) !== null;
+              onCopy(replica.host);
+              if (offers) setChosen(replica.host);
               else onDone();
             }}
             onKeyDown={(event) => {
@@ -164,7 +164,7 @@ export function CityCard({
               back();
             }}
           >
-            <Row copy={copy} />
+            <Row copy={replica} />
           </button>
         ))}
       </div>

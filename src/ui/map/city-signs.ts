@@ -1,11 +1,11 @@
-/** One sign for the copies of a place: a lamp each, and the value where all have the same. */
-import type { SignModel } from '../../view/map-model.ts';
-import type { Messages } from '../../words/en.ts';
-import { placeName, shortPlaceName } from '../../words/names.ts';
+/** Merges the value labels of a city's replicas: one status lamp each, and the value if all agree. */
+import type { SignModel } from '../../render/map-model.ts';
+import type { Messages } from '../../i18n/en.ts';
+import { placeName, shortPlaceName } from '../../i18n/names.ts';
 
 type Cities = Readonly<Record<string, readonly string[]>>;
 
-/** Signs by host, those of one place folded into one at the place of its first. */
+/** Replaces each city's per-host labels with one merged label, at the position of its first host. */
 export function citySigns(
   words: Messages,
   signs: readonly SignModel[],
@@ -28,7 +28,7 @@ export function citySigns(
   });
 }
 
-/** Signs that say a word have room for the number that others show. */
+/** The replicas' common value, or the "differ" text with width reserved for the longest value. */
 function valueOf(
   { map }: Messages,
   copies: readonly SignModel[],
@@ -38,7 +38,7 @@ function valueOf(
   const room = first.room === undefined ? {} : { room: first.room };
   if (others.every(({ value }) => value === first.value)) return { value: first.value, ...room };
   const longest = holding
-    .map((copy) => copy.room ?? copy.value)
+    .map((replica) => replica.room ?? replica.value)
     .reduce((most, text) => (text.length > most.length ? text : most));
   return { value: map.differ, room: longest };
 }
@@ -46,10 +46,11 @@ function valueOf(
 function signOf(words: Messages, place: string, copies: readonly SignModel[]): SignModel {
   const name = placeName(words, place);
   const lamps = new Set(copies.map(({ lamp }) => lamp));
-  const leads = copies.find((copy) => copy.leads !== undefined)?.leads;
+  const leads = copies.find((replica) => replica.leads !== undefined)?.leads;
   const [lamp = 'running'] = lamps;
   // Replicas of a service that is not looked at stand in one room: one that lags by a millisecond is no news.
-  const { value, note, isNegative } = copies.find((copy) => copy.lamp !== 'crashed') ?? copies[0]!;
+  const { value, note, isNegative } =
+    copies.find((replica) => replica.lamp !== 'crashed') ?? copies[0]!;
   const shown = copies[0]?.isOtherService ? { value } : valueOf(words, copies);
   return {
     host: place,
@@ -67,7 +68,7 @@ function signOf(words: Messages, place: string, copies: readonly SignModel[]): S
       // The accessible name begins with the visible text.
       place: `${name}: ${[shown.value, note].filter(Boolean).join(', ')}`,
       copies: copies.length,
-      tellings: copies.map(({ label: telling }) => telling).join('. '),
+      tellings: copies.map(({ label: description }) => description).join('. '),
     }),
     dimmed: false,
     copies,

@@ -1,33 +1,30 @@
 /**
- * The atlas of a scenario in India: fetched with the country's outline when one is opened. Hosts of
- * one place stand as a fan beside it and share a sign; cables between places bend as drawn.
+ * Builds the atlas of a scenario in India; lazy-loaded with the country's outline. Hosts in one city fan out
+ * beside it and share a value label. Cables between cities use predefined curves.
  */
-import { ABROAD, ARABIAN_SEA, BOWS, CITIES, COUNTRY, STATES } from '../../atlas/india.ts';
+import { ABROAD, ARABIAN_SEA, BOWS, CITY_DRAWINGS, COUNTRY, STATES } from '../../atlas/india.ts';
 import type { LonLat, MapAtlas } from '../../atlas/mumbai.ts';
 import type { ClientSettings, Scenario } from '../../engine/index.ts';
-import { besideOf, nodesOf } from '../told/drawn-stage.ts';
+import { besideOf, nodesOf } from '../text/map-choice.ts';
 import { hasDrawnBanks, withBanks } from './bank-atlas.ts';
 import { citySigns } from './city-signs.ts';
 import { hasFiveCities, withFiveCities } from './five-cities-atlas.ts';
 import { BOW, SATELLITE_BOW, cornersOf, signOn } from './scenario-atlas.ts';
 import type { SignedAtlas } from './use-atlas.ts';
 
-/** A rack's distance from its place, in drawing units, and the angle between two of them. */
+/** REACH: a host's distance from its city, in drawing units. WIDEST_STEP: most degrees between two hosts. */
 const REACH = 2.1;
 const WIDEST_STEP = 52;
 const RADIANS = Math.PI / 180;
-/** The meridian in the middle of the country. */
+/** Longitude of the middle of India. */
 const MIDDLE = 80;
 
-/** The least that the map shows across, in degrees: enough to recognise the part of the country. */
+/** Minimum span of the map in degrees, enough to recognise the part of the country. */
 const LEAST_SPAN = 8;
 
 type Cities = Record<string, string[]>;
 
-/**
- * Places with several hosts: those of a region whose own site (of the same name) has none, or those
- * of one site. Whoever has a place for itself stands there.
- */
+/** Groups hosts by city: by region if a site of that name exists and has no hosts, otherwise by site. */
 function citiesOf({ sites, hosts }: Scenario): Cities {
   const cities: Cities = {};
   for (const { id, site } of hosts) {
@@ -56,15 +53,15 @@ export function countryAtlasOf(scenario: Scenario): SignedAtlas {
     ...shared.map(([place]) => place),
     ...scenario.hosts.map(({ id }) => id).filter((id) => racks[id] === undefined),
   ];
-  /** Several hosts of a site share its cables, which end at the place itself where it is a node. */
+  /** The node where a site's cables end: the site itself if it has several hosts and is a node, else its first host. */
   const nodeAt = (site: string): string => {
     const [first, ...others] = scenario.hosts.filter((host) => host.site === site);
     return first && (others.length === 0 || !nodes[site]) ? first.id : site;
   };
-  /** Its sign hangs at the machine, to the side where a drawn city has its people. */
+  /** True if the site has one host. Its value label then occupies the city's predefined pin position. */
   const alone = (site: string): boolean =>
     scenario.hosts.filter((host) => host.site === site).length === 1;
-  const standing = (shape: Shape): Pick<MapAtlas, 'racks' | 'signs' | 'clients'> => ({
+  const placements = (shape: Shape): Pick<MapAtlas, 'racks' | 'signs' | 'clients'> => ({
     racks: racksOf(shared, shape),
     signs: signsOf(places, nodes),
     clients: Object.fromEntries(
@@ -81,8 +78,8 @@ export function countryAtlasOf(scenario: Scenario): SignedAtlas {
     gather: (words, signs) => citySigns(words, signs, Object.fromEntries(shared)),
     cables: cablesOf(scenario, racks, nodeAt),
     beside: besideOf(scenario, nodeAt),
-    ...standing('wide'),
-    phone: standing('phone'),
+    ...placements('wide'),
+    phone: placements('phone'),
     rings: [
       ...ABROAD,
       ...COUNTRY.map((ring, i) => ({ ...ring, hosts: i === 0 ? Object.keys(nodes) : [] })),
@@ -94,14 +91,14 @@ export function countryAtlasOf(scenario: Scenario): SignedAtlas {
   return hasDrawnBanks(scenario) ? withBanks(atlas, scenario) : atlas;
 }
 
-/** To the east in the eastern half, to the west in the western, unless drawn. */
+/** Positions each value label as predefined, or else on the side away from the middle of the country. */
 function signsOf(
   places: readonly string[],
   nodes: Readonly<Record<string, LonLat>>,
 ): MapAtlas['signs'] {
   return Object.fromEntries(
     places.map((id) => {
-      const drawn = CITIES[id]?.sign;
+      const drawn = CITY_DRAWINGS[id]?.sign;
       if (drawn) return [id, { wide: drawn.wide, phone: drawn.phone }];
       return [id, signOn((nodes[id]?.[0] ?? 0) <= MIDDLE)];
     }),
@@ -114,12 +111,15 @@ function racksOf(
 ): Record<string, { dx: number; dy: number }> {
   return Object.fromEntries(
     shared.flatMap(([place, hosts]) =>
-      hosts.map((host, i) => [host, fanned(CITIES[place]?.fan[shape] ?? 270, i, hosts.length)]),
+      hosts.map((host, i) => [
+        host,
+        fanned(CITY_DRAWINGS[place]?.fan[shape] ?? 270, i, hosts.length),
+      ]),
     ),
   );
 }
 
-/** Evenly to both sides of the fan's middle. */
+/** Offset of host `i`, with the hosts spread evenly around the angle `middle` (degrees). */
 function fanned(middle: number, i: number, of: number): { dx: number; dy: number } {
   const step = Math.min(WIDEST_STEP, 300 / of);
   const angle = (middle + (i - (of - 1) / 2) * step) * RADIANS;
@@ -151,6 +151,6 @@ function personOf(
   shape: Shape,
 ): MapAtlas['clients'][string] {
   const own: LonLat | null = lon === undefined || lat === undefined ? null : [lon, lat];
-  const drawn = alone(site) ? undefined : CITIES[site]?.pin[shape];
+  const drawn = alone(site) ? undefined : CITY_DRAWINGS[site]?.pin[shape];
   return { at: own ?? siteAt.get(site) ?? [0, 0], pin: drawn ?? PIN };
 }

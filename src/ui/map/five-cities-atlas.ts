@@ -1,4 +1,4 @@
-/** The stage with one machine in each of five cities, as it is drawn. */
+/** True for the topology with one host in each of five cities, which has a predefined layout. */
 import { FIVE_CITIES } from '../../atlas/five-cities.ts';
 import type { Scenario } from '../../engine/index.ts';
 import type { SignedAtlas } from './use-atlas.ts';

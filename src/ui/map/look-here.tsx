@@ -1,10 +1,10 @@
-/** Points at the one sign that tells what comes of what is being shown. */
-import { grown } from '../../view/geometry.ts';
-import type { MapLayout } from '../../view/layout.ts';
-import type { LitLayers } from './map-stage.tsx';
+/** Map layer that highlights the value label to watch during a demo. */
+import { grown } from '../../render/geometry.ts';
+import type { MapLayout } from '../../render/layout.ts';
+import type { HighlightLayers } from './map-stage.tsx';
 import './look-here.css';
 
-export const lookAt = (host: string): LitLayers => ({
+export const highlightSign = (host: string): HighlightLayers => ({
   onCables: () => null,
   onSigns: (layout) => <Ring layout={layout} host={host} />,
 });

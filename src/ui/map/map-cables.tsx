@@ -1,9 +1,9 @@
 import type { KeyboardEvent } from 'react';
-import type { CableModel } from '../../view/map-model.ts';
-import type { CableCurve } from '../../view/cable-curve.ts';
-import { pointAt, portion } from '../../view/cable-curve.ts';
-import { pathOf } from '../../view/geometry.ts';
-import type { MapLayout } from '../../view/layout.ts';
+import type { CableModel } from '../../render/map-model.ts';
+import type { CableCurve } from '../../render/cable-curve.ts';
+import { pointOnCable, portion } from '../../render/cable-curve.ts';
+import { pathOf } from '../../render/geometry.ts';
+import type { MapLayout } from '../../render/layout.ts';
 import { motion } from './motion.ts';
 import { AS_BUTTON } from './roles.ts';
 
@@ -11,14 +11,14 @@ interface CableProps {
   readonly layout: MapLayout;
   readonly curve: CableCurve;
   readonly cable: CableModel;
-  /** Snapped open by the line being drawn, per mille, or null. */
+  /** Where the stroke being drawn cuts this cable, per mille of its length, or null. */
   readonly marked: number | null;
-  /** A message died in the gap and its cross sits there. */
+  /** True if a message was lost at the cut and a cross is drawn in the gap. */
   readonly died: boolean;
   readonly onPick: (fibre: string) => void;
 }
 
-/** Four uneven strands: angle from the cable's axis, length in units. */
+/** The four strands of a cut end: [angle from the cable's axis, length in units]. */
 const STRANDS = [
   [-0.62, 0.66],
   [-0.2, 0.9],
@@ -26,7 +26,7 @@ const STRANDS = [
   [0.58, 0.6],
 ] as const;
 
-/** The end of a cut cable: a ferrule bar and strands; it springs from the cut to its place. */
+/** One end of a cut cable: a bar and frayed strands, animated outward from the cut. */
 function FrayedEnd({
   layout,
   curve,
@@ -35,13 +35,13 @@ function FrayedEnd({
 }: {
   layout: MapLayout;
   curve: CableCurve;
-  /** Per mille of the cut and of this end. */
+  /** Positions of the cut and of this end, per mille of the cable's length. */
   cut: number;
   end: number;
 }) {
   const { unit, cableWidth } = layout;
-  const at = pointAt(curve, end);
-  const centre = pointAt(curve, cut);
+  const at = pointOnCable(curve, end);
+  const centre = pointOnCable(curve, cut);
   const angle = end < cut ? at.angle : at.angle + Math.PI;
   const strands = STRANDS.map(([turn, length]) => {
     const bend = { r: length * 0.55 * unit, a: turn * 0.25 };
@@ -71,9 +71,9 @@ function FrayedEnd({
   );
 }
 
-/** A flash of the blades across the cable. */
+/** A brief flash across the cable at the cut. */
 function Snip({ layout, curve, cut }: { layout: MapLayout; curve: CableCurve; cut: number }) {
-  const { x, y, angle } = pointAt(curve, cut);
+  const { x, y, angle } = pointOnCable(curve, cut);
   const degrees = (angle * 180) / Math.PI;
   const reach = 1.1 * layout.unit;
   return (
@@ -87,7 +87,7 @@ function Snip({ layout, curve, cut }: { layout: MapLayout; curve: CableCurve; cu
 
 /** In the middle of its link: a body between two solar panels, crossed out while the link is down. */
 function Satellite(props: { layout: MapLayout; curve: CableCurve; isDown: boolean }) {
-  const { x, y } = pointAt(props.curve, 500);
+  const { x, y } = pointOnCable(props.curve, 500);
   return (
     <g
       className="map-satellite"
@@ -153,7 +153,7 @@ function Cable({ layout, curve, cable, marked, died, onPick }: CableProps) {
   );
 }
 
-/** All cables; the asked-for ones lie under the others' casings so that no glow covers a wire. */
+/** Draws all cables. The glow of a suggested cable lies under the casings, so it never covers a wire. */
 export function MapCables({
   layout,
   cables,

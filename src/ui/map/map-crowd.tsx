@@ -1,15 +1,15 @@
-/** The load on the map: background clients with their last outcomes, and the queues at replicas. */
+/** Draws load on the map: background clients with their last outcomes, and replica queues. */
 import { memo } from 'react';
-import { clientMark } from '../../view/crowd.ts';
-import type { ClientOutcome } from '../../view/crowd.ts';
-import type { Point, Rect } from '../../view/geometry.ts';
-import { tagHeight, tagType } from '../../view/layout.ts';
-import type { MapLayout, StageSize } from '../../view/layout.ts';
-import { textWidth } from '../../view/text-width.ts';
+import { clientMark } from '../../render/crowd.ts';
+import type { ClientOutcome } from '../../render/crowd.ts';
+import type { Point, Rect } from '../../render/geometry.ts';
+import { tagHeight, tagType } from '../../render/layout.ts';
+import type { MapLayout, ViewportSize } from '../../render/layout.ts';
+import { textWidth } from '../../render/text-width.ts';
 import { AS_IMAGE } from './roles.ts';
 import './map-crowd.css';
 
-export const OUTCOMES: readonly ClientOutcome[] = [
+export const CLIENT_MARK_OUTCOMES: readonly ClientOutcome[] = [
   'answered',
   'refused',
   'unknown',
@@ -17,14 +17,14 @@ export const OUTCOMES: readonly ClientOutcome[] = [
   'none',
 ];
 
-/** One path for each outcome, however many clients there are. */
+/** Draws the clients with one SVG path per outcome, regardless of their number. */
 export function ClientMarks(props: {
   readonly spots: readonly Point[];
   readonly outcomes: readonly ClientOutcome[];
   readonly radius: number;
 }) {
   const { spots, outcomes, radius } = props;
-  return OUTCOMES.map((outcome) => {
+  return CLIENT_MARK_OUTCOMES.map((outcome) => {
     const d = spots
       .map((at, i) => (outcomes[i] === outcome ? clientMark(outcome, at, radius) : ''))
       .join('');
@@ -39,19 +39,19 @@ export function ClientMarks(props: {
 
 type Scale = Pick<MapLayout, 'room' | 'unit'>;
 
-/** The boxes that a queue has room for; its count says the rest. */
+/** Boxes drawn for a queue. The count beside them shows longer lengths. */
 const BOXES = 8;
 /** Far more than a burst of messages. */
 export const LONG_QUEUE = 24;
-/** From one box to the next, as a share of the tag's height. */
+/** Distance between boxes, as a fraction of the tag's height. */
 const STEP = 0.3;
 
-export const queueSize = (layout: Scale, longest: string): StageSize => ({
+export const queueSize = (layout: Scale, longest: string): ViewportSize => ({
   width: (BOXES * STEP + 0.7) * tagHeight(layout) + textWidth(longest, tagType(layout)),
   height: tagHeight(layout),
 });
 
-/** A row of boxes that fills from its head, and the count. */
+/** Draws a queue as a row of boxes filled from the left, followed by its length. */
 export const QueueTag = memo(function QueueTag(props: {
   readonly layout: Scale;
   readonly rect: Rect;
@@ -93,7 +93,7 @@ export const QueueTag = memo(function QueueTag(props: {
 
 export type Tone = 'plain' | 'wait' | 'bad';
 
-export const tagSize = (layout: Scale, text: string): StageSize => ({
+export const tagSize = (layout: Scale, text: string): ViewportSize => ({
   width: textWidth(text, tagType(layout)) + 0.3 * tagHeight(layout),
   height: 0.9 * tagHeight(layout),
 });

@@ -1,21 +1,21 @@
 import { useMemo } from 'react';
-import { straightStroke } from '../../view/straight-stroke.ts';
-import { seenAt } from '../../view/zoomed.ts';
+import { straightStroke } from '../../render/straight-stroke.ts';
+import { seenAt } from '../../render/zoomed.ts';
 import { motion } from './motion.ts';
-import type { Sight } from './use-sight.ts';
+import type { MapViewport } from './use-viewport.ts';
 
-/** A hand's line across the asked-for cables, in a loop; with reduced motion a dashed arrow. */
+/** Gesture hint: loops a stroke across the cables to cut, or shows a dashed arrow with reduced motion. */
 export function MapGhost({
-  sight,
+  sight: viewport,
   fibres,
   still,
 }: {
-  sight: Sight;
+  sight: MapViewport;
   fibres: readonly string[];
   still: boolean;
 }) {
   const wanted = fibres.join();
-  const { whole, view, layout } = sight;
+  const { whole, view, layout } = viewport;
   const stroke = useMemo(
     () =>
       straightStroke(whole.cables, Object.values(whole.nodes), wanted.split(','), 2.6 * whole.unit),

@@ -1,9 +1,9 @@
 import { memo } from 'react';
-import type { Washes } from '../../view/wash.ts';
-import type { MapLayout } from '../../view/layout.ts';
-import { pathOf } from '../../view/geometry.ts';
+import type { Washes } from '../../render/wash.ts';
+import type { MapLayout } from '../../render/layout.ts';
+import { pathOf } from '../../render/geometry.ts';
 
-/** Fill patterns of the groups; `ids` keeps two maps on a page apart. */
+/** Fill patterns of the partition groups. The `ids` prefix keeps SVG ids unique across maps. */
 export const MapPatterns = memo(function MapPatterns({
   layout,
   ids,
@@ -13,8 +13,8 @@ export const MapPatterns = memo(function MapPatterns({
 }) {
   const size = 0.62 * layout.unit;
   const { x, y } = layout.origin;
-  // Textures move with the land, but are woven as fine as ever.
-  const hung = x === 0 && y === 0 ? '' : `translate(${x.toFixed(1)} ${y.toFixed(1)})`;
+  // Patterns pan with the land but do not scale with the zoom.
+  const translation = x === 0 && y === 0 ? '' : `translate(${x.toFixed(1)} ${y.toFixed(1)})`;
   return (
     <defs>
       <pattern
@@ -22,7 +22,7 @@ export const MapPatterns = memo(function MapPatterns({
         width={size}
         height={size}
         patternUnits="userSpaceOnUse"
-        patternTransform={`${hung}rotate(45)`}
+        patternTransform={`${translation}rotate(45)`}
       >
         <rect className="map-group-1" width={size * 0.32} height={size} />
       </pattern>
@@ -31,7 +31,7 @@ export const MapPatterns = memo(function MapPatterns({
         width={size}
         height={size}
         patternUnits="userSpaceOnUse"
-        patternTransform={hung === '' ? undefined : hung}
+        patternTransform={translation === '' ? undefined : translation}
       >
         <circle className="map-group-3" cx={size / 2} cy={size / 2} r={size * 0.18} />
       </pattern>
@@ -68,7 +68,10 @@ function Wash({ ids, land, pattern, area }: Washes['areas'][number] & { ids: str
   );
 }
 
-/** Sea, land, washes and the seam, bottom up. `half`: only a preview while drawing. */
+/**
+ * Draws sea, land, partition shading and the partition boundary, bottom up. `half` is true for the preview while a
+ * cut is drawn.
+ */
 export const MapLand = memo(function MapLand({
   layout,
   washes,
@@ -81,7 +84,7 @@ export const MapLand = memo(function MapLand({
   ids: string;
 }) {
   const outlines = layout.lands.map(({ id, kind, ring }) => ({ id, kind, d: pathOf(ring, true) }));
-  // What lies around a country is neither coast nor border of it.
+  // Neighbouring countries get no coastline or border.
   const coasts = outlines.filter(({ kind }) => kind !== 'abroad');
   return (
     <>

@@ -1,9 +1,9 @@
-import type { PersonModel } from '../../view/map-model.ts';
-import type { MapLayout, PersonSpot } from '../../view/layout.ts';
+import type { PersonModel } from '../../render/map-model.ts';
+import type { MapLayout, PersonSpot } from '../../render/layout.ts';
 import { AS_BUTTON, AS_IMAGE } from './roles.ts';
-import type { Carried } from './use-carry.ts';
+import type { DraggedPin } from './use-pin-drag.ts';
 
-/** Where a phone card's left edge meets the stage's right edge: `y` in stage pixels. */
+/** Connects a client's pin to its phone card. `y` is the card's position on the map's right edge, in pixels. */
 export interface Tether {
   readonly client: string;
   readonly y: number;
@@ -22,11 +22,11 @@ const tetherPath = (layout: MapLayout, spot: PersonSpot, y: number): string => {
   );
 };
 
-/** Dotted lines from people to the stage's right edge, at the heights of their cards. */
+/** Dotted lines from the clients' pins to their phone cards at the map's right edge. */
 export function MapTethers({ layout, tethers }: { layout: MapLayout; tethers: readonly Tether[] }) {
   return tethers.map(({ client, y }) => {
     const spot = layout.people.find((person) => person.client === client);
-    // Looked at closely, a place may lie beyond the edge that the line would run along.
+    // When zoomed in, a pin may lie beyond the edge that the line runs along.
     const beyond = layout.scale > 1 && spot && spot.pin.x > layout.width - 3 * layout.unit;
     if (!spot || beyond) return null;
     const d = tetherPath(layout, spot, y);
@@ -39,7 +39,7 @@ export function MapTethers({ layout, tethers }: { layout: MapLayout; tethers: re
   });
 }
 
-/** Asha is a disc, Ravi a rounded square: the same pair as on their cards. */
+/** Draws the clients' pins. Asha is a disc and Ravi a rounded square, as on their cards. */
 export function MapPeople({
   layout,
   people,
@@ -48,11 +48,11 @@ export function MapPeople({
 }: {
   layout: MapLayout;
   people: readonly PersonModel[];
-  carried: Carried | null;
-  /** Present: people are buttons. */
+  carried: DraggedPin | null;
+  /** If set, the pins are buttons. */
   onEnter: ((client: string) => void) | undefined;
 }) {
-  // In a room the letter fills its pin.
+  // In presenter view the initial fills its pin.
   const r = (layout.room ? 1 : 0.82) * layout.unit;
   const letter = (layout.room ? 1.5 : 1.12) * r;
   return people.map(({ client, initial, shape, label }) => {
@@ -60,7 +60,7 @@ export function MapPeople({
     if (!spot) return null;
     const held = carried?.client === client ? carried : null;
     const { foot } = spot;
-    // Above the finger that carries it.
+    // A dragged pin is drawn above the finger.
     const pin = held ? { x: held.at.x, y: held.at.y - 1.9 * layout.unit } : spot.pin;
     const over = layout.nodes[held?.over ?? ''];
     return (
@@ -73,7 +73,7 @@ export function MapPeople({
         data-carried={held ? '' : undefined}
         onKeyDown={(event) => {
           if (event.key !== 'Enter' || !onEnter) return;
-          // What it opens takes the focus: the same press must not land there, too.
+          // The menu that opens takes the focus and must not receive this key press too.
           event.preventDefault();
           onEnter(client);
         }}

@@ -1,13 +1,13 @@
-import type { MapModel } from '../../view/map-model.ts';
-import type { Rect } from '../../view/geometry.ts';
-import { plateType } from '../../view/layout.ts';
-import type { MapLayout, StageSize } from '../../view/layout.ts';
-import { chipMetrics, counterType } from '../../view/plates.ts';
-import type { PlacedChip } from '../../view/plates.ts';
-import { textWidth } from '../../view/text-width.ts';
+import type { MapModel } from '../../render/map-model.ts';
+import type { Rect } from '../../render/geometry.ts';
+import { plateType } from '../../render/layout.ts';
+import type { MapLayout, ViewportSize } from '../../render/layout.ts';
+import { chipMetrics, counterType } from '../../render/plates.ts';
+import type { PlacedChip } from '../../render/plates.ts';
+import { textWidth } from '../../render/text-width.ts';
 import { patternFill } from './map-land.tsx';
 
-/** A piece of the bubble's sentence; with a pattern it is preceded by the group's swatch. */
+/** A segment of the stroke tooltip's text. If `pattern` is set, the group's swatch precedes it. */
 export interface BubblePart {
   readonly text: string;
   readonly pattern?: 1 | 2 | 3;
@@ -69,7 +69,7 @@ function Plate({ rect, radius }: { rect: Rect; radius: number }) {
   );
 }
 
-/** A white enamel plate per group: swatch, name, copies, and in bold what it can do. */
+/** One label per partition group: swatch, name, replica count and, in bold, what the group can do. */
 export function MapChips({
   layout,
   chips,
@@ -124,7 +124,7 @@ export function MapChips({
   ));
 }
 
-/** Pips, filled against dashed, then the words: how many a replica could reach. */
+/** Shows how many replicas one replica could reach, as filled and dashed dots followed by text. */
 export function MapCounter({
   layout,
   counter,
@@ -161,19 +161,19 @@ export function MapCounter({
 }
 
 const bubbleType = (layout: MapLayout): number => plateType(layout, 0.98, 14);
-const SWATCH_AIR = 1.45;
-const PART_AIR = 1.2;
+const SWATCH_SPACE = 1.45;
+const PART_GAP = 1.2;
 
-/** How large the bubble is for these words. */
-export const bubbleSize = (layout: MapLayout, parts: readonly BubblePart[]): StageSize => {
+/** Size of the stroke tooltip for the given text. */
+export const bubbleSize = (layout: MapLayout, parts: readonly BubblePart[]): ViewportSize => {
   const size = bubbleType(layout);
   const inner = parts.reduce(
     (sum, { text, pattern }) =>
-      sum + textWidth(text, size) + (pattern === undefined ? 0 : SWATCH_AIR * size),
+      sum + textWidth(text, size) + (pattern === undefined ? 0 : SWATCH_SPACE * size),
     0,
   );
-  const air = (parts.length - 1) * PART_AIR * size;
-  return { width: Math.ceil(inner + air + 1.5 * size), height: Math.ceil(2.35 * size) };
+  const gaps = (parts.length - 1) * PART_GAP * size;
+  return { width: Math.ceil(inner + gaps + 1.5 * size), height: Math.ceil(2.35 * size) };
 };
 
 interface PlacedPart extends BubblePart {
@@ -185,13 +185,13 @@ const inRow = (parts: readonly BubblePart[], size: number): PlacedPart[] => {
   let x = 0.75 * size;
   for (const part of parts) {
     row.push({ ...part, x });
-    const lead = part.pattern === undefined ? 0 : SWATCH_AIR * size;
-    x += lead + textWidth(part.text, size) + PART_AIR * size;
+    const lead = part.pattern === undefined ? 0 : SWATCH_SPACE * size;
+    x += lead + textWidth(part.text, size) + PART_GAP * size;
   }
   return row;
 };
 
-/** Ink enamel plate beside the finger; the painter moves the group it is in. */
+/** Tooltip beside the pointer while a cut is drawn. The canvas painter positions its parent group. */
 export function MapBubble({
   layout,
   parts,
@@ -215,13 +215,13 @@ export function MapBubble({
         rx={3}
       />
       {inRow(parts, size).map(({ text, pattern, x }, i) => {
-        const lead = pattern === undefined ? 0 : SWATCH_AIR * size;
+        const lead = pattern === undefined ? 0 : SWATCH_SPACE * size;
         return (
           <g key={i}>
             {i > 0 && (
               <path
                 className="map-bubble-bar"
-                d={`M${x - 0.6 * PART_AIR * size} ${0.5 * size}V${height - 0.5 * size}`}
+                d={`M${x - 0.6 * PART_GAP * size} ${0.5 * size}V${height - 0.5 * size}`}
               />
             )}
             {pattern !== undefined && (

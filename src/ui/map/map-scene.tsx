@@ -1,29 +1,29 @@
 import { useId } from 'react';
 import type { ReactNode } from 'react';
-import type { MapLayout } from '../../view/layout.ts';
-import type { MapModel } from '../../view/map-model.ts';
-import type { Plates } from '../../view/plates.ts';
-import type { Washes } from '../../view/wash.ts';
+import type { MapLayout } from '../../render/layout.ts';
+import type { MapModel } from '../../render/map-model.ts';
+import type { Plates } from '../../render/plates.ts';
+import type { Washes } from '../../render/wash.ts';
 import { MapCables } from './map-cables.tsx';
-import { LateGhost, drawnPlates, useFile } from './late-parts.tsx';
+import { LazyGhost, drawnPlates, useLazyMapPart } from './lazy-parts.tsx';
 import { MapLand, MapPatterns } from './map-land.tsx';
 import { MapPeople, MapTethers } from './map-people.tsx';
 import type { Tether } from './map-people.tsx';
 import type { BubblePart } from './map-plates.tsx';
 import { MapLeaders, MapNodes, MapSigns } from './map-signs.tsx';
-import type { Sight } from './use-sight.ts';
-import type { Carried } from './use-carry.ts';
+import type { MapViewport } from './use-viewport.ts';
+import type { DraggedPin } from './use-pin-drag.ts';
 import type { PainterTargets } from './use-painter.ts';
 
 export interface MapSceneProps {
-  readonly sight: Sight;
+  readonly sight: MapViewport;
   readonly model: MapModel;
   readonly washes: Washes;
   readonly plates: Plates;
   readonly drawing: boolean;
-  /** Cables the line has snapped open: fibre -> per mille. */
+  /** Links cut by the stroke being drawn: link id -> position, per mille of its length. */
   readonly marks: ReadonlyMap<string, number>;
-  /** Cables with a cross in their gap. */
+  /** Cut links that show a cross for a lost message. */
   readonly deaths: ReadonlySet<string>;
   readonly dimmed: ReadonlySet<string>;
   readonly parted: boolean;
@@ -36,10 +36,10 @@ export interface MapSceneProps {
   readonly onPick: (fibre: string) => void;
   readonly onFocusHost: (host: string | null) => void;
   readonly onEnterHost: (host: string) => void;
-  readonly carried: Carried | null;
+  readonly carried: DraggedPin | null;
   readonly onEnterPerson: ((client: string) => void) | undefined;
   readonly traffic: ReactNode;
-  /** On the cables, under the messages; and on the signs. */
+  /** Extra layers: `onCables` above the cables and under the messages, `onSigns` above the value labels. */
   readonly onCables: ReactNode;
   readonly onSigns: ReactNode;
 }
@@ -54,13 +54,16 @@ function SeaName({ layout, name }: { layout: MapLayout; name: string }) {
   );
 }
 
-/** The layers, bottom up; messages are painted between cables and nodes, the tear on top. */
+/** The map's layers, bottom up. Messages are painted between cables and nodes, the stroke on top. */
 export function MapScene(props: MapSceneProps) {
-  const { sight, model, dimmed, drawing, bubble, plates } = props;
-  const { layout } = sight;
+  const { sight: viewport, model, dimmed, drawing, bubble, plates } = props;
+  const { layout } = viewport;
   const { messagesRef, trailRef, bubbleRef } = props.targets;
   const ids = useId();
-  const drawn = useFile(drawnPlates, drawing || plates.chips.length > 0 || plates.counter !== null);
+  const drawn = useLazyMapPart(
+    drawnPlates,
+    drawing || plates.chips.length > 0 || plates.counter !== null,
+  );
   const frame = {
     viewBox: `0 0 ${layout.width} ${layout.height}`,
     preserveAspectRatio: 'xMidYMid slice',
@@ -108,7 +111,7 @@ export function MapScene(props: MapSceneProps) {
           <drawn.MapCounter layout={layout} counter={model.counter} rect={plates.counter} />
         )}
         {props.ghost && asked.length > 0 && !drawing && (
-          <LateGhost sight={sight} fibres={asked} still={props.still} />
+          <LazyGhost sight={viewport} fibres={asked} still={props.still} />
         )}
         <g ref={bubbleRef}>
           {drawn && bubble && <drawn.MapBubble layout={layout} parts={bubble} ids={ids} />}

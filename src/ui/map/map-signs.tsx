@@ -1,21 +1,21 @@
 import { useEffect, useState } from 'react';
-import type { SignModel } from '../../view/map-model.ts';
-import { ageLine, letterIn } from '../../view/age-line.ts';
-import { tagType, tagWidth } from '../../view/layout.ts';
-import { LAMP_STEP } from '../../view/sign-box.ts';
-import type { MapLayout, SignBox } from '../../view/layout.ts';
-import { piecesOf } from '../../view/flap.ts';
-import { textWidth } from '../../view/text-width.ts';
+import type { SignModel } from '../../render/map-model.ts';
+import { ageLine, letterIn } from '../../render/age-line.ts';
+import { tagType, tagWidth } from '../../render/layout.ts';
+import { LAMP_STEP } from '../../render/sign-box.ts';
+import type { MapLayout, SignBox } from '../../render/layout.ts';
+import { piecesOf } from '../../render/flap.ts';
+import { textWidth } from '../../render/text-width.ts';
 import { motion } from './motion.ts';
 import { AS_BUTTON } from './roles.ts';
 
-/** A value that changes again sooner than this would never be at rest: it changes without a flip. */
+/** A value that changes again within this time skips the flip animation, to stay readable. */
 const CALM_MS = 1200;
 
-/** Digits in cells of equal width, each flipping on its own when the value changes. */
+/** Split-flap display: digits in equal-width cells, each flipping when it changes. */
 function Flap(props: { box: SignBox; value: string; faded: boolean; middle: number }) {
   const { box, value, faded, middle } = props;
-  // What it showed before lives here, so that the first frame and a remount never flip.
+  // The previous value is local state, so the first render and a remount never animate.
   const [shown, setShown] = useState({ value, before: value, isCalm: true });
   if (shown.value !== value)
     setShown({ value, before: shown.isCalm ? shown.value : value, isCalm: false });
@@ -39,7 +39,7 @@ function Flap(props: { box: SignBox; value: string; faded: boolean; middle: numb
               {character}
             </text>
           );
-        // Words do not flip: where one stood before there was no digit.
+        // Only digits flip, so a word at this position counts as an empty previous digit.
         const was = before.find(({ at, isWord: none }) => at === i && !none)?.text ?? '';
         const flips = flipping && was !== character;
         const cellBox = {
@@ -70,11 +70,11 @@ function Flap(props: { box: SignBox; value: string; faded: boolean; middle: numb
   );
 }
 
-/** What a sign says instead of one number: set to the room of its digits. */
+/** A non-numeric value on a value label, scaled to fit the space for digits. */
 function Word(props: { box: SignBox; text: string; unit: number; middle: number }) {
   const { box, text, unit, middle } = props;
   const { rect, valueSize } = box;
-  // As far as the lamp.
+  // Width available up to the status lamp.
   const room = rect.width - 0.42 * valueSize - 1.9 * unit;
   const size = Math.min(0.74, room / textWidth(text, valueSize)) * valueSize;
   return (
@@ -90,8 +90,8 @@ function Word(props: { box: SignBox; text: string; unit: number; middle: number 
   );
 }
 
-/** Lit = running, no entry = refusing, half = read-only, hollow with bars = paused, cross = crashed. */
-export function Lamp({
+/** Replica status icon: lit = running, no-entry = refusing, half = read-only, bars = paused, cross = crashed. */
+export function StatusLamp({
   x,
   y,
   unit,
@@ -145,13 +145,21 @@ export function Lamp({
   );
 }
 
-/** Several lamps on one sign are a little smaller. */
+/** Scale of each status lamp on a value label that has several. */
 const SMALL_LAMP = 0.86;
 
 const lampsOf = ({ copies, lamp }: SignModel): readonly SignModel['lamp'][] =>
-  copies?.map((copy) => copy.lamp) ?? [lamp];
+  copies?.map((replica) => replica.lamp) ?? [lamp];
 
-export function Board({ box, sign, layout }: { box: SignBox; sign: SignModel; layout: MapLayout }) {
+export function SignBoard({
+  box,
+  sign,
+  layout,
+}: {
+  box: SignBox;
+  sign: SignModel;
+  layout: MapLayout;
+}) {
   const { unit } = layout;
   const { x, y, width, height } = box.rect;
   const band = y + box.bandHeight;
@@ -166,7 +174,7 @@ export function Board({ box, sign, layout }: { box: SignBox; sign: SignModel; la
   const middle = (band + bottom - line) / 2;
   const lampY = sign.stale && line === 0 ? band + (bottom - band) * 0.4 : middle;
   return (
-    // The button's name says it all, unshortened.
+    // The enclosing button's accessible name has the same content in full.
     <g aria-hidden="true">
       <rect
         className="map-board-casing"
@@ -230,7 +238,7 @@ export function Board({ box, sign, layout }: { box: SignBox; sign: SignModel; la
         </text>
       )}
       {lampsOf(sign).map((lamp, i, all) => (
-        <Lamp
+        <StatusLamp
           key={i}
           x={right - unit - (all.length - 1 - i) * LAMP_STEP * unit}
           y={lampY}
@@ -242,7 +250,7 @@ export function Board({ box, sign, layout }: { box: SignBox; sign: SignModel; la
   );
 }
 
-/** A flag and, where there is room, its name. The sign's accessible name says the same. */
+/** The leader's flag, with text if it fits. Decorative: the value label's accessible name includes it. */
 export function LeaderTag(props: {
   layout: Pick<MapLayout, 'room' | 'unit'>;
   box: Pick<SignBox, 'host' | 'rect' | 'flag'>;
@@ -253,7 +261,7 @@ export function LeaderTag(props: {
   const text = box.flag.width > h ? props.text : undefined;
   const wanted = tagWidth(layout, text);
   const width = Math.min(box.flag.width, wanted);
-  // Shorter than its place, it keeps to the end at the sign.
+  // A tag narrower than its slot is aligned to the end next to the value label.
   const x = box.flag.x + (box.flag.x < box.rect.x - 1 ? box.flag.width - width : 0);
   const size = tagType(layout);
   return (
@@ -276,7 +284,7 @@ export function LeaderTag(props: {
   );
 }
 
-/** The station signs with their stems; each is a button that names itself in a sentence. */
+/** Draws the value labels and their stems. Each is a button with a full sentence as accessible name. */
 export function MapSigns({
   layout,
   signs,
@@ -309,7 +317,7 @@ export function MapSigns({
         onBlur={() => onFocusHost(null)}
         onKeyDown={(event) => {
           if (event.key !== 'Enter') return;
-          // What it opens takes the focus: the same press must not land there, too.
+          // The menu that opens takes the focus and must not receive this key press too.
           event.preventDefault();
           onEnterHost(box.host);
         }}
@@ -322,7 +330,7 @@ export function MapSigns({
           strokeWidth={0.16 * unit}
         />
         <circle className="map-sign-hit" cx={node.x} cy={node.y} r={0.9 * unit} />
-        <Board box={box} sign={sign} layout={layout} />
+        <SignBoard box={box} sign={sign} layout={layout} />
         <rect
           className="map-focus-ring"
           {...focus}
@@ -335,7 +343,7 @@ export function MapSigns({
   });
 }
 
-/** Beside the signs, not within them: assistive tools press the middle of a sign's box. */
+/** Leader flags are drawn outside the label buttons, because assistive tools click the centre of a button's box. */
 export function MapLeaders({ layout, signs }: { layout: MapLayout; signs: readonly SignModel[] }) {
   return layout.signs.map((box) => {
     const sign = signs.find(({ host }) => host === box.host);
@@ -343,7 +351,7 @@ export function MapLeaders({ layout, signs }: { layout: MapLayout; signs: readon
   });
 }
 
-/** The rings cables end in, with a dot where somebody lives at the very place. */
+/** Draws a ring for each host, with a dot inside if a client is at the same position. */
 export function MapNodes({ layout, dimmed }: { layout: MapLayout; dimmed: ReadonlySet<string> }) {
   const homes = layout.people.map(({ foot }) => foot);
   return Object.entries(layout.nodes).map(([host, node]) => (

@@ -1,117 +1,116 @@
 /**
- * The map: a self-contained stage that draws a MapModel and turns hands into callbacks. It knows
- * no store and no sentences. It renders the same without a window, for the first frame in the page.
+ * The map component: draws a MapModel and reports gestures through callbacks. It depends on neither the store nor
+ * the message catalogues, and renders without a window for the prerendered first frame.
  */
 import { useRef, useState } from 'react';
 import type { ComponentType, ReactNode } from 'react';
 import { MUMBAI } from '../../atlas/mumbai.ts';
 import type { MapAtlas } from '../../atlas/mumbai.ts';
-import type { Rect } from '../../view/geometry.ts';
-import type { PreviewGroup } from '../../view/groups.ts';
-import type { LayoutKind, MapLayout, Room, StageSize } from '../../view/layout.ts';
-import type { MapModel, StrokePreview } from '../../view/map-model.ts';
-import type { Mark } from '../../view/stroke.ts';
-import { WHOLE } from '../../view/view.ts';
-import type { View } from '../../view/view.ts';
+import type { Rect } from '../../render/geometry.ts';
+import type { PreviewGroup } from '../../render/groups.ts';
+import type { LayoutKind, MapLayout, PresenterScale, ViewportSize } from '../../render/layout.ts';
+import type { MapModel, StrokePreview } from '../../render/map-model.ts';
+import type { CableCutMark } from '../../render/stroke.ts';
+import { WHOLE } from '../../render/view.ts';
+import type { MapViewTransform } from '../../render/view.ts';
 import type { Tether } from './map-people.tsx';
 import type { BubblePart } from './map-plates.tsx';
 import { MapScene } from './map-scene.tsx';
-import { LateOpened } from './late-parts.tsx';
-import type { Picked, StageAction } from './picked-button.tsx';
+import { LazyOpened } from './lazy-parts.tsx';
+import type { Picked, MapAction } from './picked-button.tsx';
 import {
-  copiesOf,
+  replicasOfSign,
   cutPlaces,
   joinedChips,
   placesOn,
   previewOf,
-  takenOn,
+  occupiedAreas,
   unreachable,
   useLayout,
-  useRoamed,
+  useMovedClients,
   withPlaces,
-} from './stage-model.ts';
-import { useCarry } from './use-carry.ts';
-import { useHands } from './use-hands.ts';
+} from './map-selectors.ts';
+import { usePinDrag } from './use-pin-drag.ts';
+import { useMapGestures } from './use-gestures.ts';
 import { usePainter, usePainterTargets } from './use-painter.ts';
 import type { FrameSource } from './use-painter.ts';
-import { usePlates, useSight, useWashes } from './use-sight.ts';
-import { useStageSize } from './use-stage-size.ts';
+import { usePlates, useMapViewport, useWashes } from './use-viewport.ts';
+import { useViewportSize } from './use-viewport-size.ts';
 import { useStroke } from './use-stroke.ts';
-import { WholeButton, wholeButtonRect } from './whole-button.tsx';
+import { ResetZoomButton, resetZoomButtonRect } from './reset-zoom-button.tsx';
 import './map.css';
 
 export interface MapStageProps {
   readonly model: MapModel;
-  /** Name of the map for assistive technology. */
+  /** Accessible name of the map. */
   readonly label: string;
-  /** Laid out for this until the element is measured; the size of a first frame without script. */
-  readonly initialSize: StageSize;
+  /** Size used until the element is measured, and for the prerendered first frame. */
+  readonly initialSize: ViewportSize;
   readonly atlas?: MapAtlas;
-  /** By default a phone's under 560 px. */
+  /** Defaults to the phone layout below a width of 560 px. */
   readonly kind?: LayoutKind;
-  /** Shown to a room: signs and plates are larger. */
-  readonly room?: Room;
-  /** What part is looked at; by default the whole map. */
-  readonly view?: View;
-  /** Hands or focus moved the map, at most once a frame; without it the map stays as it is. */
-  readonly onView?: (view: View) => void;
-  /** Words of the button that leads back to the whole map. */
+  /** Presenter view, which enlarges the labels. */
+  readonly room?: PresenterScale;
+  /** Zoom and pan. Defaults to the whole map. */
+  readonly view?: MapViewTransform;
+  /** Called at most once a frame when a gesture or the focus moves the map. If absent, the view is fixed. */
+  readonly onView?: (view: MapViewTransform) => void;
+  /** Label of the button that resets the zoom. */
   readonly wholeMap?: string;
-  /** Quiet name on the sea, left out while there are groups and on phones. */
+  /** Faint label on the sea, omitted during a partition and on phones. */
   readonly seaName?: string;
-  /** Parts of the stage that the page covers with its overlays, in stage pixels. */
+  /** Areas of the map covered by the page's overlays, in map pixels. */
   readonly reserved?: readonly Rect[];
-  /** Any change makes the painter read the colours again. */
+  /** Changing this value makes the canvas painter re-read its colours. */
   readonly theme?: string;
   readonly reducedMotion?: boolean;
-  /** False: no strokes (end card, replay). Default true. */
+  /** False disables drawing cuts (end card, replay). Default true. */
   readonly canDraw?: boolean;
-  /** Loops a ghost stroke across the cables asked for. */
+  /** Loops a gesture hint across the cables that the user is asked to cut. */
   readonly ghost?: boolean;
-  /** The instant to paint, polled once a frame. */
+  /** Supplies the frame to paint. Polled once per animation frame. */
   readonly frameSource?: FrameSource;
-  /** Dotted lines from people to the right edge at these heights (wide screens). */
+  /** Dotted lines from clients' pins to the right edge, at these heights (wide screens only). */
   readonly tetherTo?: readonly Tether[];
-  /** Groups for a set of cut fibres; by default components named by their places. */
+  /** Partition groups for a set of cut links. Defaults to the connected components, named by place. */
   readonly groupsOf?: (cut: readonly string[]) => readonly PreviewGroup[];
-  /** Words of the bubble; null = none. */
+  /** Text of the tooltip shown while drawing a cut. Null hides the tooltip. */
   readonly bubble?: (preview: StrokePreview) => readonly BubblePart[] | null;
   readonly onStrokeStart?: () => void;
   readonly onStrokePreview?: (preview: StrokePreview) => void;
-  /** Released: the fibres to cut and where, per mille from end a. Never empty. */
+  /** Called on release with the links to cut (never empty) and each position, per mille from end a. */
   readonly onStrokeEnd?: (fibres: readonly string[], where: readonly number[]) => void;
   readonly onStrokeCancel?: () => void;
-  /** A cable was tapped or entered by key. */
+  /** Called when a cable is tapped or activated by keyboard. */
   readonly onCable?: (fibre: string) => void;
-  /** What the small button on a picked cable does; without it only `onCable` is told. */
-  readonly cableAction?: (fibre: string) => StageAction | null;
-  /** What the small button on a tapped sign does; null or absent: a tap only shows its reach. */
-  readonly signAction?: (host: string) => StageAction | null;
-  /** A sign was tapped, or entered by key. */
+  /** Action of the button on a selected cable. If absent, only `onCable` is called. */
+  readonly cableAction?: (fibre: string) => MapAction | null;
+  /** Action of the button on a tapped value label. If null or absent, a tap only shows the reachable hosts. */
+  readonly signAction?: (host: string) => MapAction | null;
+  /** Called when a value label is tapped or activated by keyboard. */
   readonly onSign?: (host: string) => void;
-  /** What a tapped person offers; with `onCarry` people are buttons, and their pins can be dragged. */
-  readonly personAction?: (client: string) => StageAction | null;
+  /** Actions for a tapped client. Pins are buttons and draggable only if `onCarry` is set. */
+  readonly personAction?: (client: string) => MapAction | null;
   readonly onPerson?: (client: string) => void;
   readonly onCarry?: ((client: string, host: string) => void) | undefined;
   readonly onHostFocus?: (host: string | null) => void;
-  /** Further marks on the cables and on the signs, and a tool above all. */
+  /** Extra layers on the cables and value labels, and a tool layer on top. */
   readonly layers?: MapLayers | undefined;
-  /** Draws background clients and queues. */
   readonly Traffic?: ComponentType<TrafficProps> | undefined;
-  /** What the page points out, under and over the messages. */
-  readonly lit?: LitLayers | undefined;
+  /** Highlight layers under and over the messages. */
+  readonly lit?: HighlightLayers | undefined;
 }
 
 export interface TrafficProps {
   readonly layout: MapLayout;
   readonly signs: MapModel['signs'];
-  /** Where plates and overlays stand. */
+  /** Areas occupied by labels and overlays. */
   readonly taken: readonly Rect[];
 }
 
-export interface LitLayers {
+export interface HighlightLayers {
   readonly onCables: (layout: MapLayout) => ReactNode;
-  /** `taken`: where plates of the map or of the page stand. */
+  /** `taken` lists the areas occupied by the map's labels and the page's overlays. */
   readonly onSigns: (layout: MapLayout, taken: readonly Rect[]) => ReactNode;
 }
 
@@ -119,18 +118,18 @@ export interface MapLayers {
   readonly onCables: (layout: MapLayout) => ReactNode;
   readonly onSigns: (layout: MapLayout) => ReactNode;
   readonly above: (layout: MapLayout) => ReactNode;
-  /** Hosts that do not hear this one, whatever the cables say. */
+  /** Hosts that cannot receive from `host`, regardless of the state of the links. */
   readonly deafTo: (host: string) => readonly string[];
-  /** Puts people where they were brought to: client -> host. */
+  /** Returns the layout with moved clients at their new hosts. `moved` maps client -> host. */
   readonly roamed: (whole: MapLayout, moved: ReadonlyMap<string, string>) => MapLayout;
 }
 
-const tellingOf = (
+const strokeCallbacks = (
   { onStrokePreview, onStrokeEnd, onStrokeCancel }: MapStageProps,
-  preview: (marks: readonly Mark[]) => StrokePreview,
+  preview: (marks: readonly CableCutMark[]) => StrokePreview,
 ) => ({
-  onMarks: (marks: readonly Mark[]): void => onStrokePreview?.(preview(marks)),
-  onEnd: (marks: readonly Mark[]): void => {
+  onMarks: (marks: readonly CableCutMark[]): void => onStrokePreview?.(preview(marks)),
+  onEnd: (marks: readonly CableCutMark[]): void => {
     const { fibres, where } = preview(marks);
     onStrokeEnd?.(fibres, where);
   },
@@ -142,7 +141,7 @@ type PickedKind = NonNullable<Picked>['kind'];
 const NO_FIBRES: ReadonlySet<string> = new Set();
 const NO_RECTS: readonly Rect[] = [];
 
-/** A line drawn on the map and what it would part, and a person carried over it. */
+/** Handles two gestures: drawing a cut, with a preview of the partition, and dragging a client. */
 function useCutting(
   props: MapStageProps,
   at: {
@@ -154,11 +153,11 @@ function useCutting(
   },
 ) {
   const { layout, model, cutBefore, pick, setPicked } = at;
-  const preview = (marks: readonly Mark[]): StrokePreview =>
+  const preview = (marks: readonly CableCutMark[]): StrokePreview =>
     previewOf(layout, model, props.groupsOf, marks);
   const whole = layout.cables.filter(({ fibre }) => !cutBefore.has(fibre));
   const stroke = useStroke({
-    ...tellingOf(props, preview),
+    ...strokeCallbacks(props, preview),
     onStart: () => {
       setPicked(null);
       props.onStrokeStart?.();
@@ -169,7 +168,7 @@ function useCutting(
     onTap: pick('cable'),
     onTapSign: pick('sign'),
   });
-  const carry = useCarry({
+  const carry = usePinDrag({
     layout,
     onCarry: props.onCarry,
     onHold: (held) => (held ? props.onStrokeStart : props.onStrokeCancel)?.(),
@@ -185,17 +184,19 @@ const both = (first: ReactNode, second: ReactNode): ReactNode => (
   </>
 );
 
-/** Draws the map and reports what hands do on it. */
 export function MapStage(props: MapStageProps) {
   const { atlas = MUMBAI, reducedMotion = false, reserved = NO_RECTS } = props;
   const targets = usePainterTargets();
   const probe = useRef<HTMLSpanElement>(null);
   const stage = useRef<HTMLDivElement>(null);
-  const size = useStageSize(stage, props.initialSize);
+  const size = useViewportSize(stage, props.initialSize);
   const { view = WHOLE, onView, wholeMap, onSign, layers, lit, Traffic } = props;
   const laidOut = useLayout(atlas, size, props.model.signs, props.kind, props.room, reserved);
-  const sight = useSight(useRoamed(laidOut, props.model.people, layers?.roamed), view);
-  const { layout } = sight;
+  const viewport = useMapViewport(
+    useMovedClients(laidOut, props.model.people, layers?.roamed),
+    view,
+  );
+  const { layout } = viewport;
   const [focused, setFocused] = useState<string | null>(null);
   const [picked, setPicked] = useState<Picked>(null);
   const [deaths, setDeaths] = useState(NO_FIBRES);
@@ -206,18 +207,18 @@ export function MapStage(props: MapStageProps) {
     setPicked({ kind, id });
     if (kind === 'cable') props.onCable?.(id);
     else if (kind === 'person') props.onPerson?.(id);
-    // A sign of several copies opens; each of them is chosen there.
-    else if (!copiesOf(model, id)) onSign?.(id);
+    // A label shared by several replicas opens a card, where the user picks the replica.
+    else if (!replicasOfSign(model, id)) onSign?.(id);
   };
   const { stroke, carry, shown } = useCutting(props, { layout, model, cutBefore, pick, setPicked });
   const marks = new Map(stroke.marks.map(({ fibre, where }) => [fibre, where]));
-  // At rest the chips know the groups; a line being drawn makes new ones.
+  // Use the model's partition groups, unless a stroke is previewing new ones.
   const groups = stroke.drawing || model.chips.length < 2 ? shown.groups : model.chips;
   const cuts = new Map([...cutBefore, ...marks]);
   const parts = withPlaces(groups, layout, new Set(cuts.keys()));
-  const washes = useWashes(sight, parts, cuts, stroke.drawing);
-  const plates = usePlates(sight, model, [reserved, wholeButtonRect(layout, wholeMap)]);
-  const taken = takenOn(layout, model, plates);
+  const washes = useWashes(viewport, parts, cuts, stroke.drawing);
+  const plates = usePlates(viewport, model, [reserved, resetZoomButtonRect(layout, wholeMap)]);
+  const taken = occupiedAreas(layout, model, plates);
   usePainter(targets, probe, {
     layout,
     frameSource: props.frameSource,
@@ -235,11 +236,11 @@ export function MapStage(props: MapStageProps) {
       aria-label={props.label}
       data-drawing={stroke.drawing || undefined}
       data-carries={carry.ready || undefined}
-      {...useHands(stage, sight, onView, stroke, carry)}
+      {...useMapGestures(stage, viewport, onView, stroke, carry)}
     >
       <span ref={probe} className="map-probe" />
       <MapScene
-        {...{ sight, model, washes, plates, marks, deaths, targets }}
+        {...{ sight: viewport, model, washes, plates, marks, deaths, targets }}
         drawing={stroke.drawing}
         dimmed={unreachable(layout, focused, new Set(cutBefore.keys()), layers?.deafTo)}
         parted={shown.groups.length > 1}
@@ -261,13 +262,13 @@ export function MapStage(props: MapStageProps) {
         onSigns={both(layers?.onSigns(layout), lit?.onSigns(layout, taken))}
       />
       {layers?.above(layout)}
-      <LateOpened
+      <LazyOpened
         {...{ layout, model, picked }}
         focused={stroke.drawing ? null : focused}
         actions={props}
         onDone={() => setPicked(null)}
       />
-      <WholeButton
+      <ResetZoomButton
         layout={layout}
         label={stroke.drawing ? undefined : wholeMap}
         onPress={() => onView?.(WHOLE)}

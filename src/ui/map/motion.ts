@@ -1,8 +1,8 @@
 import type { CSSProperties } from 'react';
 
-/** Custom properties that the map's animations read. */
+/** CSS custom properties read by the map's animations. */
 type MotionProperty = '--back' | '--turn' | '--run-x' | '--run-y';
 
-/** A style that carries only parameters of an animation. */
+/** Casts animation parameters (CSS custom properties) to a React style. */
 export const motion = (values: Readonly<Partial<Record<MotionProperty, string | number>>>) =>
   values as CSSProperties;

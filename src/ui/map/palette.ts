@@ -1,6 +1,6 @@
-import type { Palette } from '../../view/paint.ts';
+import type { Palette } from '../../render/paint.ts';
 
-/** Resolves the theme's tokens to plain colours through a probe inside the stage. */
+/** Resolves the theme's CSS tokens to plain colours, using a probe element inside the map. */
 export const readPalette = (probe: HTMLElement): Palette => {
   const colour = (token: string): string => {
     probe.style.color = `var(${token})`;

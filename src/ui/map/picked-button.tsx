@@ -1,39 +1,39 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { KeyboardEvent, RefObject } from 'react';
-import { beside } from '../../view/beside.ts';
-import { pointAt } from '../../view/cable-curve.ts';
-import { squareAround } from '../../view/geometry.ts';
-import type { Point, Rect } from '../../view/geometry.ts';
-import type { MapLayout } from '../../view/layout.ts';
-import { shownPlace } from '../../view/zoomed.ts';
+import { beside } from '../../render/beside.ts';
+import { pointOnCable } from '../../render/cable-curve.ts';
+import { squareAround } from '../../render/geometry.ts';
+import type { Point, Rect } from '../../render/geometry.ts';
+import type { MapLayout } from '../../render/layout.ts';
+import { shownPlace } from '../../render/zoomed.ts';
 
-/** What is offered on a picked cable or sign: one act, or a menu that begins with it. */
-export interface StageAction {
+/** The action offered for a selected map element. With `more`, it is the first item of a menu. */
+export interface MapAction {
   readonly label: string;
   readonly act: () => void;
-  readonly more?: readonly StageAction[];
-  /** Names the menu for who cannot see where it stands. */
+  readonly more?: readonly MapAction[];
+  /** The menu's title and accessible name. */
   readonly menu?: string;
 }
 
-/** What was tapped last and offers its action. */
+/** The selected map element, whose action is on offer, or null. */
 export type Picked = { readonly kind: 'cable' | 'sign' | 'person'; readonly id: string } | null;
 
-type ActionOf = ((id: string) => StageAction | null) | undefined;
+type ActionOf = ((id: string) => MapAction | null) | undefined;
 
-/** What a menu keeps from the stage's edges. */
+/** Minimum distance between a menu and the map's edges, in pixels. */
 const MARGIN = 6;
 
-/** What was picked, where it is seen: a cable is where its button may lie on it. */
+/** Bounds of the selected element. For a cable, a visible point on it where the button can go. */
 function placeOf(layout: MapLayout, { kind, id }: NonNullable<Picked>): Rect | null {
   if (kind === 'sign') return layout.signs.find(({ host }) => host === id)?.rect ?? null;
   const curve = layout.cables.find(({ fibre }) => fibre === id);
   const pin = layout.people.find(({ client }) => client === id)?.pin;
   if (kind === 'person') return pin ? squareAround(pin, layout.unit) : null;
-  return curve ? squareAround(pointAt(curve, shownPlace(layout, curve)), 0) : null;
+  return curve ? squareAround(pointOnCable(curve, shownPlace(layout, curve)), 0) : null;
 }
 
-/** The action of what was picked, beside it. */
+/** Shows the selected element's action button or menu beside it. */
 export function PickedButton({
   layout,
   picked,
@@ -62,8 +62,8 @@ export function PickedButton({
   );
 }
 
-/** The place of the menu's middle, moved so that all of it is on the stage. */
-function useFitting(layout: MapLayout, at: Point | Rect) {
+/** Positions the menu's centre so that the whole menu is inside the map. */
+function useMenuPosition(layout: MapLayout, at: Point | Rect) {
   const menu = useRef<HTMLFieldSetElement>(null);
   const [size, setSize] = useState({ width: 0, height: 0 });
   useLayoutEffect(() => {
@@ -72,7 +72,7 @@ function useFitting(layout: MapLayout, at: Point | Rect) {
     const measure = (): void =>
       setSize({ width: current.offsetWidth, height: current.offsetHeight });
     measure();
-    // It grows when the rest of its deeds have been fetched.
+    // The menu grows when its remaining actions have been lazy-loaded.
     const observer = new ResizeObserver(measure);
     observer.observe(current);
     return () => observer.disconnect();
@@ -92,13 +92,13 @@ function useFitting(layout: MapLayout, at: Point | Rect) {
   };
 }
 
-/** A press beside the menu closes it, and so does Esc, wherever the focus is. */
-function useClosing(menu: RefObject<HTMLElement | null>, onDone: () => void): void {
+/** Closes the menu on a press outside it, or on Escape wherever the focus is. */
+function useDismiss(menu: RefObject<HTMLElement | null>, onDone: () => void): void {
   useEffect(() => {
     const outside = (event: PointerEvent): void => {
       if (event.target instanceof Node && !menu.current?.contains(event.target)) onDone();
     };
-    // After a touch the focus may be on what was tapped: Esc closes the menu from there, too.
+    // After a touch the focus may be on the tapped element; Escape must close the menu from there too.
     const escape = (event: globalThis.KeyboardEvent): void => {
       if (event.key !== 'Escape' || menu.current?.contains(document.activeElement)) return;
       event.stopPropagation();
@@ -114,9 +114,9 @@ function useClosing(menu: RefObject<HTMLElement | null>, onDone: () => void): vo
 }
 
 /**
- * A touch that picks something is followed by the browser's own mouse events for the same tap: they may
- * land on this very menu, or beside it. Only a press that began here acts; only one that begins
- * elsewhere closes.
+ * Action menu for a map element. The tap that opens it is followed by emulated mouse events, which may land on or
+ * beside the menu. So an item fires only for a press that began on it, and only a new press outside closes the
+ * menu.
  */
 export function ActionMenu({
   layout,
@@ -126,24 +126,24 @@ export function ActionMenu({
   onDone,
 }: {
   layout: MapLayout;
-  /** The middle of the menu, or what it must leave in sight. */
+  /** The menu's centre, or a rectangle that the menu must not cover. */
   at: Point | Rect;
-  action: StageAction;
+  action: MapAction;
   kind?: NonNullable<Picked>['kind'] | 'message';
   onDone: () => void;
 }) {
   const { more = [] } = action;
   const items = [action, ...more];
-  const { menu, left, top } = useFitting(layout, at);
+  const { menu, left, top } = useMenuPosition(layout, at);
   const pressed = useRef(false);
   const opener = useRef<Element | null>(null);
   useEffect(() => {
-    // Opened on purpose, by a key or a tap: the next press should be here.
+    // The user opened the menu explicitly, so move the focus into it.
     opener.current ??= document.activeElement;
     menu.current?.querySelector('button')?.focus({ preventScroll: true });
   }, [menu]);
-  useClosing(menu, onDone);
-  /** Focus goes back to what opened the menu, and from there on. */
+  useDismiss(menu, onDone);
+  /** Closes the menu and returns the focus to the element that opened it. */
   const close = (): void => {
     const { current } = opener;
     if (current instanceof HTMLElement || current instanceof SVGElement) {
@@ -189,7 +189,7 @@ export function ActionMenu({
             each.act();
           }}
           onBlur={({ relatedTarget }) => {
-            // The browser's own mouse press for the tap that opened it focuses what was tapped.
+            // The opening tap's emulated mousedown focuses the tapped element; that must not close the menu.
             const there =
               relatedTarget?.closest('.map-menu, [data-host], [data-fibre], [data-client]') ?? null;
             if (relatedTarget !== null && there === null) onDone();

@@ -1,3 +1,3 @@
-/** The plates of a map that is cut, or about to be, and where they stand: a whole one has none. */
-export { bubbleCorner, placePlates } from '../../view/plates.ts';
+/** Lazy chunk with the labels of a partitioned map and their placement. An uncut map needs neither. */
+export { bubbleCorner, placePlates } from '../../render/plates.ts';
 export { MapBubble, MapChips, MapCounter } from './map-plates.tsx';

@@ -1,19 +1,18 @@
 /**
- * The atlas of any scenario around one city: what the default stage knows of a place or cable is
- * kept, all else is drawn where the scenario says it is, on the same coast. Fetched when the first
- * such scenario is opened.
+ * Builds the atlas of any single-city scenario, on Mumbai's coastline. Sites and links of the default topology
+ * keep their predefined layout; others are drawn at the scenario's coordinates. Lazy-loaded.
  */
 import { MUMBAI } from '../../atlas/mumbai.ts';
 import type { LonLat, MapAtlas, SignSpot } from '../../atlas/mumbai.ts';
 import type { ClientSettings, Scenario } from '../../engine/index.ts';
-import { insidePolygon } from '../../view/geometry.ts';
-import { besideOf, drawnRoute, isAtHome, nodesOf } from '../told/drawn-stage.ts';
-import { drawnNear } from './far.ts';
-import type { Drawn } from './far.ts';
+import { insidePolygon } from '../../render/geometry.ts';
+import { besideOf, drawnRoute, isAtHome, nodesOf } from '../text/map-choice.ts';
+import { drawnNear } from './distant-hosts.ts';
+import type { DrawnHostPositions } from './distant-hosts.ts';
 
-/** The least that the map shows across, in degrees: about four kilometres. */
+/** Minimum span of the map in degrees: about four kilometres. */
 const LEAST_SPAN = 0.04;
-/** Cables without a drawn route bend a little, so that a second one between the same places shows. */
+/** Default curvature of a cable, so that two cables between the same sites do not overlap. */
 export const BOW = 0.12;
 /** A satellite link arches clear of the cable between the same places. */
 export const SATELLITE_BOW = 0.45;
@@ -23,7 +22,7 @@ const PINS = [
   { dx: 1.95, dy: -1.7 },
 ] as const;
 
-/** Places and cables alone: what is shown until the country's outline is here, or cannot be had. */
+/** An atlas without land, used while the country's outline is loading or if loading fails. */
 export function bareAtlasOf(scenario: Scenario): MapAtlas {
   return { ...atlasOf(scenario), rings: [], lakes: [] };
 }
@@ -38,7 +37,7 @@ export function atlasOf(scenario: Scenario): MapAtlas {
     const at = hosts[id] ?? [0, 0];
     if (isAtHome(id, at) && MUMBAI.signs[id]) return MUMBAI.signs[id];
     const { wide } = signOn(at[0] <= middle);
-    // Beside its node it would take a quarter of a phone's width from the map.
+    // On a phone, a distant host's label goes below its node; beside it would cost a quarter of the width.
     return { wide, phone: far[id] === undefined ? wide : BELOW };
   };
   const nodeAt = (site: string): string =>
@@ -55,9 +54,9 @@ export function atlasOf(scenario: Scenario): MapAtlas {
     clients: Object.fromEntries(
       phones.map((client, i) => {
         const { dx, dy } = PINS[i % PINS.length]!;
-        // Further people of one place stand in a column below the first.
+        // Further clients of the same host are stacked below the first.
         const before = phones.slice(0, i).filter(({ host }) => host === client.host).length;
-        // To the side where the sign is not.
+        // Put the pin on the side opposite the value label.
         const east = signs[client.host]?.wide.side === 'east';
         return [client.id, personOf(client, drawn, { dx: east ? -dx : dx, dy: dy + 2 * before })];
       }),
@@ -92,10 +91,10 @@ export function signOn(west: boolean): Record<'wide' | 'phone', SignSpot> {
   return { wide: spot, phone: spot };
 }
 
-/** Whoever lives by a place that is drawn nearer than it is comes with it. */
+/** Positions a client. A client of a distant host that is drawn nearer than it is moves with the host. */
 function personOf(
   { lon, lat, host }: ClientSettings,
-  { hosts, far }: Drawn,
+  { hosts, far }: DrawnHostPositions,
   pin: MapAtlas['clients'][string]['pin'],
 ): MapAtlas['clients'][string] {
   const known = lon !== undefined && lat !== undefined && far[host] === undefined;
@@ -109,7 +108,7 @@ function standsOn([lon, lat]: LonLat, ring: readonly LonLat[]): boolean {
   );
 }
 
-/** Two corners of a square of `span` degrees in the middle of the places, which may all be one. */
+/** Opposite corners of a square of `span` degrees centred on the places, which may all coincide. */
 export function cornersOf(places: readonly LonLat[], span: number): readonly LonLat[] {
   const middle = (values: number[]): number => (Math.min(...values) + Math.max(...values)) / 2;
   const [lon, lat] = [middle(places.map(([x]) => x)), middle(places.map(([, y]) => y))];

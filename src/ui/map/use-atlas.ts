@@ -1,15 +1,15 @@
-/** The atlas of the scenario on screen. Only the stage drawn by hand is here from the start. */
+/** Provides the current scenario's atlas. Only the hand-drawn default atlas is in the entry bundle. */
 import { useEffect, useMemo, useState } from 'react';
 import { MUMBAI } from '../../atlas/mumbai.ts';
 import type { Scenario } from '../../engine/index.ts';
 import type { MapAtlas } from '../../atlas/mumbai.ts';
-import type { SignModel } from '../../view/map-model.ts';
-import type { Messages } from '../../words/en.ts';
-import { late } from '../../store/page/late.ts';
-import { isAcrossIndia, isAroundMumbai, isDrawnStage } from '../told/drawn-stage.ts';
+import type { SignModel } from '../../render/map-model.ts';
+import type { Messages } from '../../i18n/en.ts';
+import { lazyModule } from '../../store/app/lazy-module.ts';
+import { isAcrossIndia, isAroundMumbai, isDrawnTopology } from '../text/map-choice.ts';
 
 export interface SignedAtlas extends MapAtlas {
-  /** The signs that hang there, of one for each machine. */
+  /** Merges the per-host value labels into those that this atlas shows. */
   readonly gather?: (words: Messages, signs: readonly SignModel[]) => readonly SignModel[];
 }
 type AtlasOf = (scenario: Scenario) => SignedAtlas;
@@ -24,14 +24,16 @@ const SEA: SignedAtlas = {
   lakes: [],
 };
 
-const atHome: AtlasOf = () => MUMBAI;
-const home = { now: () => atHome, load: async () => atHome };
-const city = late(async (): Promise<AtlasOf> => (await import('./scenario-atlas.ts')).atlasOf);
-const country = late(async (): Promise<AtlasOf> => {
+const defaultAtlasOf: AtlasOf = () => MUMBAI;
+const home = { now: () => defaultAtlasOf, load: async () => defaultAtlasOf };
+const city = lazyModule(
+  async (): Promise<AtlasOf> => (await import('./scenario-atlas.ts')).atlasOf,
+);
+const country = lazyModule(async (): Promise<AtlasOf> => {
   try {
     return (await import('./country-atlas.ts')).countryAtlasOf;
   } catch {
-    // Without an outline the places still stand where they are.
+    // If the country's outline fails to load, still draw the sites at their coordinates.
     return (await import('./scenario-atlas.ts')).bareAtlasOf;
   }
 });
@@ -39,31 +41,31 @@ const country = late(async (): Promise<AtlasOf> => {
 const mapFor = (scenario: Scenario) =>
   isAcrossIndia(scenario) && !isAroundMumbai(scenario) ? country : city;
 
-/** All of a scenario but its rules and its crowd, which no atlas shows. */
-const drawnOf = ({ services, clients, ...rest }: Scenario): string =>
+/** Memo key: the scenario without its service settings and background clients, which no atlas shows. */
+const atlasKeyOf = ({ services, clients, ...rest }: Scenario): string =>
   JSON.stringify([
     rest,
     Object.entries(services).map(([id, { hosts }]) => [id, hosts]),
     clients.filter(({ workload }) => workload === undefined),
   ]);
 
-/** Fetches what `useAtlas` needs to have this scenario's atlas at its first call. */
+/** Preloads the code that `useAtlas` needs to return this scenario's atlas on its first call. */
 export const fetchAtlas = (scenario: Scenario): Promise<unknown> => mapFor(scenario).load();
 
 export function useAtlas(scenario: Scenario): SignedAtlas {
-  const map = isDrawnStage(scenario) ? home : mapFor(scenario);
+  const map = isDrawnTopology(scenario) ? home : mapFor(scenario);
   const atlasOf = map.now();
   const [, setFetched] = useState<AtlasOf | null>(null);
   useEffect(() => {
-    // What cannot be fetched is tried again with the next run; till then there is the sea.
+    // A failed load is retried with the next run; until then the map shows only sea.
     if (!atlasOf)
       map
         .load()
-        .then((come) => setFetched(() => come))
+        .then((loaded) => setFetched(() => loaded))
         .catch(() => undefined);
   }, [map, atlasOf]);
-  const drawn = useMemo(() => drawnOf(scenario), [scenario]);
-  // Under another rule the map is not laid out again.
+  const atlasKey = useMemo(() => atlasKeyOf(scenario), [scenario]);
+  // Keyed on `atlasKey`, so that a mode change does not lay the map out again.
   // oxlint-disable-next-line react/exhaustive-deps
-  return useMemo(() => atlasOf?.(scenario) ?? SEA, [atlasOf, drawn]);
+  return useMemo(() => atlasOf?.(scenario) ?? SEA, [atlasOf, atlasKey]);
 }

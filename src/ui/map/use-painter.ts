@@ -1,27 +1,27 @@
-/** One animation loop that paints messages and the torn trail; React does not render per frame. */
+/** One animation loop that paints messages and the cut stroke on canvas, so React does not render per frame. */
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'react';
 import type { RefObject } from 'react';
-import { crossesAt } from '../../view/deaths.ts';
-import type { Graveyard } from '../../view/deaths.ts';
-import type { Point, Rect } from '../../view/geometry.ts';
-import type { MapLayout } from '../../view/layout.ts';
-import type { DotModel } from '../../view/map-model.ts';
-import { namedAt } from '../../view/message-names.ts';
-import type { NamesShown } from '../../view/message-names.ts';
-import { paintTrail } from '../../view/paint-trail.ts';
-import { paintMessages, routesOf } from '../../view/paint.ts';
-import type { Palette, Routes } from '../../view/paint.ts';
+import { crossesAt } from '../../render/dropped-messages.ts';
+import type { DroppedMessageMarks } from '../../render/dropped-messages.ts';
+import type { Point, Rect } from '../../render/geometry.ts';
+import type { MapLayout } from '../../render/layout.ts';
+import type { DotModel } from '../../render/map-model.ts';
+import { namedAt } from '../../render/message-names.ts';
+import type { NamesShown } from '../../render/message-names.ts';
+import { paintTrail } from '../../render/paint-trail.ts';
+import { paintMessages, routesOf } from '../../render/paint.ts';
+import type { Palette, Routes } from '../../render/paint.ts';
 import { readPalette } from './palette.ts';
-import { drawnPlates } from './late-parts.tsx';
+import { drawnPlates } from './lazy-parts.tsx';
 import type { Stroke } from './use-stroke.ts';
 
-/** One instant to paint. A changed `epoch` (after a scrub or restart) clears the crosses at once. */
-export interface MapFrame {
+/** One frame to paint. A changed `epoch` (after a seek or restart) clears the lost-message crosses. */
+export interface PainterFrame {
   readonly dots: readonly DotModel[];
   readonly epoch?: number;
 }
 
-export type FrameSource = () => MapFrame | null;
+export type FrameSource = () => PainterFrame | null;
 
 export interface PainterTargets {
   readonly messagesRef: RefObject<HTMLCanvasElement | null>;
@@ -29,7 +29,7 @@ export interface PainterTargets {
   readonly bubbleRef: RefObject<SVGGElement | null>;
 }
 
-/** The elements the painter works on, for the scene to attach. */
+/** Refs to the elements that the painter draws on. `MapScene` attaches them. */
 export const usePainterTargets = (): PainterTargets => {
   const messagesRef = useRef<HTMLCanvasElement>(null);
   const trailRef = useRef<HTMLCanvasElement>(null);
@@ -40,10 +40,10 @@ export const usePainterTargets = (): PainterTargets => {
 interface PainterInput {
   readonly layout: MapLayout;
   readonly frameSource: FrameSource | undefined;
-  /** Plates and overlays, which labels keep clear of. */
+  /** Areas occupied by labels and overlays, which message labels avoid. */
   readonly taken: readonly Rect[];
   readonly stroke: Stroke;
-  /** Where the line has cut so far. */
+  /** Points where the current stroke has cut cables so far. */
   readonly cuts: readonly Point[];
   readonly still: boolean;
   readonly theme: string | undefined;
@@ -53,10 +53,10 @@ interface PainterInput {
 
 const MAX_DENSITY = 2;
 const MOST_NAMES = { wide: 3, phone: 2 } as const;
-/** A gap stays wide for the next cross: votes die at a cut several times a second. */
+/** How long a cut stays widened after a cross, to avoid flicker: votes are lost several times a second. */
 const GAP_STAYS_MS = 2000;
 
-/** Sizes the canvas to the stage and clears it; null where there is no 2D context. */
+/** Sizes the canvas to the map and clears it. Returns null if there is no 2D context. */
 const cleared = (
   canvas: HTMLCanvasElement | null,
   layout: MapLayout,
@@ -86,21 +86,21 @@ const moveBubble = (input: PainterInput, bubble: SVGGElement | null): void => {
   bubble.setAttribute('transform', `translate(${x.toFixed(1)} ${y.toFixed(1)})`);
 };
 
-/** The theme's colours as they were when last read. */
+/** A cached palette and the theme that it was read for. */
 interface ReadColours {
   readonly theme: string | undefined;
   readonly palette: Palette;
 }
 
 interface Painter {
-  /** Paints the instant of `now` (ms) on the layout of this moment. */
+  /** Paints the frame for `now` (ms) with the current layout. */
   readonly paint: (now: number) => void;
-  /** The same instant again: the map moved under it. */
+  /** Repaints the last frame after the layout has changed. */
   readonly again: () => void;
   readonly forgetColours: () => void;
 }
 
-/** Resolves the palette once a theme. */
+/** Reads the palette once per theme and caches it. */
 const paletteReader = (
   probe: RefObject<HTMLElement | null>,
   latest: RefObject<PainterInput>,
@@ -127,11 +127,11 @@ const createPainter = (
   latest: RefObject<PainterInput>,
 ): Painter => {
   const colours = paletteReader(probe, latest);
-  const graveyard: Graveyard = new Map();
+  const lostMessages: DroppedMessageMarks = new Map();
   const names: NamesShown = new Map();
   let routes: { readonly of: MapLayout; readonly all: Routes } | null = null;
   let epoch: number | undefined;
-  /** By cable, when its gap last held a cross. */
+  /** Link id -> last time that a lost-message cross was shown in its gap. */
   const lastDeath = new Map<string, number>();
   let deadOn = '';
   let idle = false;
@@ -147,13 +147,13 @@ const createPainter = (
     const { frameSource, layout, still, taken, onDeaths } = latest.current;
     const frame = frameSource?.() ?? null;
     if (frame?.epoch !== epoch) {
-      graveyard.clear();
+      lostMessages.clear();
       lastDeath.clear();
       names.clear();
     }
     epoch = frame?.epoch;
     const dots = frame?.dots ?? [];
-    const deaths = crossesAt(graveyard, dots, now);
+    const deaths = crossesAt(lostMessages, dots, now);
     for (const { dot } of deaths) if ('fibre' in dot.at) lastDeath.set(dot.at.fibre, now);
     for (const [fibre, at] of lastDeath) if (now - at > GAP_STAYS_MS) lastDeath.delete(fibre);
     const fibres = [...lastDeath.keys()].sort();
@@ -192,7 +192,7 @@ const createPainter = (
   return { paint, again, forgetColours: colours.forget };
 };
 
-/** Runs the painter while the map is mounted; `probe` resolves the theme's tokens. */
+/** Runs the painter while the map is mounted. `probe` is used to resolve the theme's tokens. */
 export const usePainter = (
   targets: PainterTargets,
   probe: RefObject<HTMLElement | null>,
@@ -200,7 +200,7 @@ export const usePainter = (
 ): void => {
   const latest = useRef(input);
   const painter = useRef<Painter | null>(null);
-  // Before the browser shows the new layout, so that messages move with their cables.
+  // Repaint before the browser shows the new layout, so that messages move with their cables.
   useLayoutEffect(() => {
     const moved = latest.current.layout !== input.layout;
     latest.current = input;

@@ -1,30 +1,30 @@
-/** The drag that cuts: pointer events to a line, the line to marks. */
+/** The cut gesture: turns pointer events into a line, and the line into marks on the cables it crosses. */
 import { useEffect, useRef, useState } from 'react';
 import type { PointerEvent as ReactPointerEvent } from 'react';
-import type { Point } from '../../view/geometry.ts';
-import { distance } from '../../view/geometry.ts';
-import type { CableCurve } from '../../view/cable-curve.ts';
-import { nearestPlace } from '../../view/cable-curve.ts';
-import type { MapLayout } from '../../view/layout.ts';
-import type { Mark, PointerKind } from '../../view/stroke.ts';
-import { marksOf, sparingRacks } from '../../view/stroke.ts';
+import type { Point } from '../../render/geometry.ts';
+import { distance } from '../../render/geometry.ts';
+import type { CableCurve } from '../../render/cable-curve.ts';
+import { nearestPlace } from '../../render/cable-curve.ts';
+import type { MapLayout } from '../../render/layout.ts';
+import type { CableCutMark, PointerKind } from '../../render/stroke.ts';
+import { strokeCuts, sparingRacks } from '../../render/stroke.ts';
 
-/** Movement before a press becomes a line. */
+/** Pixels moved before a press becomes a stroke. */
 const SLACK = { mouse: 4, finger: 9 } as const;
-/** Half the hit width of a cable. */
+/** Half the hit width of a cable, in pixels. */
 const REACH = { mouse: 12, finger: 22 } as const;
-/** Strokes of a finger start this far from the side edges, which belong to the system. */
+/** Touch strokes cannot start within this many pixels of a side edge, where the OS has its own gestures. */
 const EDGE = 32;
 const SAMPLE_EVERY = 2;
 
 interface Options {
   readonly enabled: boolean;
   readonly layout: MapLayout;
-  /** Cables that are still whole. */
+  /** Cables that are not cut yet. */
   readonly whole: readonly CableCurve[];
   readonly onStart: () => void;
-  readonly onMarks: (marks: readonly Mark[]) => void;
-  readonly onEnd: (marks: readonly Mark[]) => void;
+  readonly onMarks: (marks: readonly CableCutMark[]) => void;
+  readonly onEnd: (marks: readonly CableCutMark[]) => void;
   readonly onCancel: () => void;
   readonly onTap: (fibre: string) => void;
   readonly onTapSign: (host: string) => void;
@@ -34,23 +34,22 @@ interface Press {
   readonly id: number;
   readonly pointer: PointerKind;
   readonly from: Point;
-  /** Empty until the press moved far enough to be a line. */
+  /** Empty until the pointer has moved far enough to start a stroke. */
   readonly line: Point[];
 }
 
 export interface Stroke {
   readonly drawing: boolean;
-  readonly marks: readonly Mark[];
-  /** For the painter: the line so far, read once a frame. */
+  readonly marks: readonly CableCutMark[];
+  /** Returns the stroke so far. The painter reads it once a frame. */
   readonly current: () => { readonly line: readonly Point[]; readonly pointer: PointerKind } | null;
-  /** Gives the press up, line or tap, as Esc does. */
+  /** Cancels the current press or stroke, as Escape does. */
   readonly cancel: () => void;
   readonly handlers: PointerHandlers;
 }
 
 type Handler = (event: ReactPointerEvent<HTMLElement>) => void;
 
-/** What a stage listens to. */
 export interface PointerHandlers {
   readonly onPointerDown: Handler;
   readonly onPointerMove: Handler;
@@ -58,13 +57,13 @@ export interface PointerHandlers {
   readonly onPointerCancel: Handler;
 }
 
-/** Where on the stage it happened, in stage pixels. */
+/** The event's position relative to the map, in pixels. */
 export const positionIn = (event: ReactPointerEvent<HTMLElement>): Point => {
   const box = event.currentTarget.getBoundingClientRect();
   return { x: event.clientX - box.left, y: event.clientY - box.top };
 };
 
-const sameMarks = (a: readonly Mark[], b: readonly Mark[]): boolean =>
+const sameMarks = (a: readonly CableCutMark[], b: readonly CableCutMark[]): boolean =>
   a.length === b.length &&
   a.every((mark, i) => mark.fibre === b[i]?.fibre && mark.where === b[i]?.where);
 
@@ -77,7 +76,8 @@ const marksOn = (
   { nodes, racks }: MapLayout,
   { line, pointer }: Press,
   cables: readonly CableCurve[],
-): Mark[] => sparingRacks(marksOf(line, cables, Object.values(nodes), pointer), cables, racks);
+): CableCutMark[] =>
+  sparingRacks(strokeCuts(line, cables, Object.values(nodes), pointer), cables, racks);
 
 const cableUnder = (
   at: Point,
@@ -95,7 +95,7 @@ const signUnder = (target: EventTarget): string | null =>
     ? (target.closest('[data-host]')?.getAttribute('data-host') ?? null)
     : null;
 
-/** A sign goes first: cables run under it. A message answers for itself. */
+/** Handles a tap. Value labels take priority over the cables under them; messages have their own handler. */
 const tap = (
   { layout, onTap, onTapSign }: Options,
   event: ReactPointerEvent<HTMLElement>,
@@ -108,14 +108,14 @@ const tap = (
   else if (fibre !== null) onTap(fibre);
 };
 
-/** Turns pointer events on the stage into strokes and taps. */
+/** Turns pointer events on the map into strokes and taps. */
 export const useStroke = (options: Options): Stroke => {
   const press = useRef<Press | null>(null);
-  const shown = useRef<readonly Mark[]>([]);
+  const shown = useRef<readonly CableCutMark[]>([]);
   const [drawing, setDrawing] = useState(false);
-  const [marks, setMarks] = useState<readonly Mark[]>([]);
+  const [marks, setMarks] = useState<readonly CableCutMark[]>([]);
 
-  const show = (next: readonly Mark[]): void => {
+  const show = (next: readonly CableCutMark[]): void => {
     if (sameMarks(shown.current, next)) return;
     shown.current = next;
     setMarks(next);
@@ -148,7 +148,7 @@ export const useStroke = (options: Options): Stroke => {
   const marksNow = (held: Press, cables = options.whole) => marksOn(options.layout, held, cables);
 
   const onPointerDown = (event: ReactPointerEvent<HTMLElement>): void => {
-    // A second finger: not a cut after all.
+    // A second finger cancels the stroke.
     if (press.current) return cancel();
     if (event.button !== 0) return;
     const pointer = event.pointerType === 'touch' ? 'finger' : 'mouse';
@@ -182,7 +182,7 @@ export const useStroke = (options: Options): Stroke => {
       return;
     }
     const fresh = marksNow(held);
-    // Only over what is cut already: that it changes nothing is said, not passed over.
+    // Report a stroke that crosses only cut cables too, so that the user is told it changed nothing.
     const final = fresh.length > 0 ? fresh : marksNow(held, options.layout.cables);
     finish();
     if (final.length > 0) options.onEnd(final);

@@ -1,65 +1,65 @@
-/** What moves the map: two fingers, the wheel, and a drag with Shift or the middle button. */
+/** Pans and zooms the map with two fingers, the wheel, or a drag with Shift or the middle button. */
 import { useEffect, useLayoutEffect, useRef } from 'react';
 import type { PointerEvent as ReactPointerEvent, RefObject } from 'react';
-import { distance, mix } from '../../view/geometry.ts';
-import type { Point } from '../../view/geometry.ts';
-import type { StageSize } from '../../view/layout.ts';
-import { isWhole, moved, panned, zoomed } from '../../view/view.ts';
-import type { View } from '../../view/view.ts';
+import { distance, lerpPoint } from '../../render/geometry.ts';
+import type { Point } from '../../render/geometry.ts';
+import type { ViewportSize } from '../../render/layout.ts';
+import { isWholeMap, moved, panned, zoomedView } from '../../render/view.ts';
+import type { MapViewTransform } from '../../render/view.ts';
 import { positionIn } from './use-stroke.ts';
 
-/** A notch of a wheel is 100 px or three lines; a page is a stage. */
+/** Pixels per wheel line. One notch is 100 px or three lines; a page is the size of the map. */
 const LINE = 32;
-/** Powers of two per pixel of wheel; a pinch on a trackpad comes as small steps with Ctrl. */
+/** Zoom per wheel pixel, in powers of two. A trackpad pinch arrives as small wheel steps with Ctrl. */
 const WHEEL = 1 / 500;
 const PINCH = 1 / 60;
-/** No event zooms by more than this power of two. */
+/** Maximum zoom per event, in powers of two. */
 const MOST_AT_ONCE = 0.6;
 
-type Change = (view: View) => View;
+type Change = (view: MapViewTransform) => MapViewTransform;
 
 interface Options {
-  readonly view: View;
-  /** Without it the map stays as it is; a second finger still gives a stroke up. */
-  readonly onView: ((view: View) => void) | undefined;
-  readonly size: StageSize;
-  /** A line is being drawn: the wheel must not move the map under it. */
+  readonly view: MapViewTransform;
+  /** If undefined, the view is fixed, but a second finger still cancels a stroke. */
+  readonly onView: ((view: MapViewTransform) => void) | undefined;
+  readonly size: ViewportSize;
+  /** True while a cut is being drawn; the wheel must not move the map then. */
   readonly drawing: boolean;
 }
 
-type Asks = (event: ReactPointerEvent<HTMLElement>) => boolean;
+type ConsumingHandler = (event: ReactPointerEvent<HTMLElement>) => boolean;
 
-/** Each says whether the event moves the map, and so is no part of a stroke. */
+/** Each handler returns true if the event pans or zooms the map and so is not part of a stroke. */
 export interface ViewMoves {
-  readonly down: Asks;
-  readonly move: Asks;
-  readonly up: Asks;
+  readonly down: ConsumingHandler;
+  readonly move: ConsumingHandler;
+  readonly up: ConsumingHandler;
 }
 
-/** Collects changes and hands the view on once per animation frame. */
+/** Batches view changes and calls `onView` at most once per animation frame. */
 const useOncePerFrame = (
-  view: View,
-  onView: ((view: View) => void) | undefined,
+  view: MapViewTransform,
+  onView: ((view: MapViewTransform) => void) | undefined,
 ): ((change: Change) => void) => {
-  const wished = useRef(view);
-  const told = useRef(view);
+  const pending = useRef(view);
+  const reported = useRef(view);
   const handle = useRef(0);
-  const tell = useRef(onView);
+  const onViewRef = useRef(onView);
   useLayoutEffect(() => {
-    tell.current = onView;
-    // Somebody else moved the map.
-    if (view !== told.current) wished.current = view;
-    told.current = view;
+    onViewRef.current = onView;
+    // The view was changed from outside this hook.
+    if (view !== reported.current) pending.current = view;
+    reported.current = view;
   });
   useEffect(() => () => cancelAnimationFrame(handle.current), []);
   return (change) => {
-    wished.current = change(wished.current);
+    pending.current = change(pending.current);
     if (handle.current !== 0) return;
     handle.current = requestAnimationFrame(() => {
       handle.current = 0;
-      if (wished.current === told.current) return;
-      told.current = wished.current;
-      tell.current?.(wished.current);
+      if (pending.current === reported.current) return;
+      reported.current = pending.current;
+      onViewRef.current?.(pending.current);
     });
   };
 };
@@ -71,17 +71,17 @@ const pixels = (delta: number, mode: number, page: number): number =>
       ? delta * page
       : delta;
 
-/** What a turn of the wheel asks for: up and down zooms about the pointer, sideways pans. */
-const wheelChange = (event: WheelEvent, at: Point, { width, height }: StageSize): Change => {
+/** Converts a wheel event to a view change: vertical zooms about the pointer, horizontal pans. */
+const wheelChange = (event: WheelEvent, at: Point, { width, height }: ViewportSize): Change => {
   const dx = pixels(event.deltaX, event.deltaMode, width);
   const dy = pixels(event.deltaY, event.deltaMode, height);
   if (!event.ctrlKey && Math.abs(dx) > Math.abs(dy)) return (view) => panned(view, -dx / width, 0);
   const power = -dy * (event.ctrlKey ? PINCH : WHEEL);
   const factor = 2 ** Math.min(MOST_AT_ONCE, Math.max(-MOST_AT_ONCE, power));
-  return (view) => zoomed(view, at, factor);
+  return (view) => zoomedView(view, at, factor);
 };
 
-/** Listens itself, because a wheel over the map must never scroll or zoom the page. */
+/** Uses a native non-passive listener, because a wheel over the map must never scroll or zoom the page. */
 const useWheel = (
   stage: RefObject<HTMLElement | null>,
   { size, drawing }: Options,
@@ -110,17 +110,17 @@ const useWheel = (
   }, [stage]);
 };
 
-interface Hands {
-  /** Touches by pointer, as shares of the stage. */
+interface PointerState {
+  /** Pointer id -> touch position, as a fraction of the map's size. */
   readonly fingers: Map<number, Point>;
-  /** A second finger came: until the last one leaves they move the map. */
+  /** True from when a second finger touches until all fingers lift; touches move the map meanwhile. */
   together: boolean;
-  /** The mouse button that drags the map. */
+  /** The mouse drag that is panning the map, or null. */
   drag: { readonly id: number; at: Point } | null;
 }
 
-/** Two of the fingers, before and after one of them moved: carried, and spread or drawn together. */
-const pinched = (before: readonly Point[], after: readonly Point[], size: StageSize): Change => {
+/** The pan and zoom implied by the first two fingers' positions before and after a move. */
+const pinched = (before: readonly Point[], after: readonly Point[], size: ViewportSize): Change => {
   const [a, b] = before;
   const [c, d] = after;
   if (!a || !b || !c || !d) return (view) => view;
@@ -130,13 +130,13 @@ const pinched = (before: readonly Point[], after: readonly Point[], size: StageS
       { x: q.x * size.width, y: q.y * size.height },
     );
   const factor = span(c, d) / Math.max(1, span(a, b));
-  return (view) => moved(view, mix(a, b, 0.5), mix(c, d, 0.5), factor);
+  return (view) => moved(view, lerpPoint(a, b, 0.5), lerpPoint(c, d, 0.5), factor);
 };
 
-/** Turns wheel and pointers into a moving view; the stage asks it before it asks the stroke. */
+/** Turns wheel and pointer events into view changes. Gets each event before the stroke handlers do. */
 export const useViewMoves = (stage: RefObject<HTMLElement | null>, options: Options): ViewMoves => {
   const { view, size } = options;
-  const hands = useRef<Hands>({ fingers: new Map(), together: false, drag: null });
+  const pointers = useRef<PointerState>({ fingers: new Map(), together: false, drag: null });
   const change = useOncePerFrame(view, options.onView);
   useWheel(stage, options, change);
 
@@ -144,25 +144,25 @@ export const useViewMoves = (stage: RefObject<HTMLElement | null>, options: Opti
     const { x, y } = positionIn(event);
     return { x: x / size.width, y: y / size.height };
   };
-  const down: Asks = (event) => {
-    const held = hands.current;
+  const down: ConsumingHandler = (event) => {
+    const held = pointers.current;
     if (event.pointerType === 'touch') {
-      // The first of new touches: whatever was lost on the way is gone.
+      // A primary touch starts a new gesture: drop touches whose pointerup was missed.
       if (event.isPrimary) held.fingers.clear();
       held.fingers.set(event.pointerId, share(event));
       held.together = held.fingers.size > 1;
       if (held.together) event.currentTarget.setPointerCapture(event.pointerId);
       return held.together;
     }
-    const drags = event.button === 1 || (event.button === 0 && event.shiftKey && !isWhole(view));
+    const drags = event.button === 1 || (event.button === 0 && event.shiftKey && !isWholeMap(view));
     if (!drags || options.drawing) return false;
     event.preventDefault();
     event.currentTarget.setPointerCapture(event.pointerId);
     held.drag = { id: event.pointerId, at: share(event) };
     return true;
   };
-  const move: Asks = (event) => {
-    const held = hands.current;
+  const move: ConsumingHandler = (event) => {
+    const held = pointers.current;
     const at = share(event);
     if (held.drag?.id === event.pointerId) {
       const { x, y } = held.drag.at;
@@ -176,8 +176,8 @@ export const useViewMoves = (stage: RefObject<HTMLElement | null>, options: Opti
     if (held.together) change(pinched(before, [...held.fingers.values()], size));
     return held.together;
   };
-  const up: Asks = (event) => {
-    const held = hands.current;
+  const up: ConsumingHandler = (event) => {
+    const held = pointers.current;
     if (held.drag?.id === event.pointerId) {
       held.drag = null;
       return true;

@@ -1,51 +1,55 @@
-/** Which panel is open. Each mounts when opened, so none costs anything at rest. */
+/** Renders the open panel. Panels mount only when opened, so closed panels cost nothing. */
 import { useEffect, useRef, useState } from 'react';
 import type { ComponentType } from 'react';
 import { panelOf } from '../../store/state/panels.ts';
-import { lookedAt } from '../../store/run/looked.ts';
+import { focusOf } from '../../store/run/focus.ts';
 import type { Panel, State } from '../../store/state/state.ts';
-import type { WordsLanguage } from '../../words/load.ts';
+import type { Language } from '../../i18n/load.ts';
 import { loadMoment } from '../proof/use-moment.ts';
-import { closerPlates, drawnPlates, opened } from '../map/late-parts.tsx';
+import { closerPlates, drawnPlates, opened } from '../map/lazy-parts.tsx';
 import { useApp, useShell } from '../base/context.ts';
-import { fetchLate } from '../base/late.ts';
-import type { Load } from '../base/late.ts';
-import { AT_ONCE, PanelBefore, wayTo } from '../base/panel/before.ts';
-import type { Way } from '../base/panel/before.ts';
-import { LatePanel } from '../base/panel/late-panel.tsx';
+import { preload } from '../base/lazy.ts';
+import type { Load } from '../base/lazy.ts';
+import { EMPTY_PANEL_STACK, PanelStackContext, nextPanelStack } from '../base/panel/panel-stack.ts';
+import type { PanelStack } from '../base/panel/panel-stack.ts';
+import { LazyPanel } from '../base/panel/lazy-panel.tsx';
 import { loadDashboardView } from './dashboard/dashboard-place.tsx';
 import { loadQuorums } from './mode/mode.tsx';
 import { notices } from './toast/toast.tsx';
-import { board } from './verdict/verdict-place.tsx';
+import { verdictBoard } from './verdict/verdict-place.tsx';
 
 const loads = new Map<Panel, Load<ComponentType>>();
 
-/** Which file a panel is in, stands in the first of them: whoever opens one is likely to open the next. */
+/**
+ * Returns a panel's cached loader. The panel index is in the first panel chunk, since users tend to open several
+ * panels.
+ */
 function loadOf(id: Panel): Load<ComponentType> {
-  const load = loads.get(id) ?? (async () => (await import('../panels/all.ts')).shownBy(id));
+  const load =
+    loads.get(id) ?? (async () => (await import('../panels/all.ts')).loadPanelComponent(id));
   loads.set(id, load);
   return load;
 }
 
-/** Fetches the panels, and what else free play shows, before one is asked for. */
-export async function fetchPanels(language: WordsLanguage): Promise<void> {
-  const [{ TOGETHER, SENTENCES }] = await Promise.all([
+/** Preloads the panels and the other lazy parts of free play. */
+export async function fetchPanels(language: Language): Promise<void> {
+  const [{ BUNDLED_PANELS, SHARED_CATALOGUES }] = await Promise.all([
     import('../panels/all.ts'),
     drawnPlates.load(),
-    board.load(),
+    verdictBoard.load(),
   ]);
-  const panels = TOGETHER.map((id) => fetchLate(loadOf(id), language));
-  const parts = [...SENTENCES, loadMoment, loadDashboardView, loadQuorums] as const;
+  const panels = BUNDLED_PANELS.map((id) => preload(loadOf(id), language));
+  const parts = [...SHARED_CATALOGUES, loadMoment, loadDashboardView, loadQuorums] as const;
   await Promise.all([
     opened.load(),
     closerPlates.load(),
     notices.load(),
     ...panels,
-    ...parts.map((load) => fetchLate<unknown>(load, language)),
+    ...parts.map((load) => preload<unknown>(load, language)),
   ]);
 }
 
-/** One panel may replace another before it closes: focus goes back to what opened the first. */
+/** When the last panel closes, returns the focus to the element that opened the first panel. */
 function useFocusBack(closed: boolean): void {
   const { app } = useShell();
   const opener = useRef<Element | null>(null);
@@ -58,24 +62,24 @@ function useFocusBack(closed: boolean): void {
   );
   useEffect(() => {
     const { current } = opener;
-    // A sign of the map is no HTML element, and can be focused all the same.
+    // A value label on the map is an SVG element, which can also take the focus.
     if (closed && (current instanceof HTMLElement || current instanceof SVGElement)) {
       current.focus({ preventScroll: true });
     }
   }, [closed]);
 }
 
-/** The panels that led to the open one. */
-function useWay(panel: Panel | null): Way {
-  const [here, setHere] = useState({ panel, way: AT_ONCE });
+/** The stack of panels that led to the open panel. */
+function usePanelStack(panel: Panel | null): PanelStack {
+  const [here, setHere] = useState({ panel, way: EMPTY_PANEL_STACK });
   if (here.panel === panel) return here.way;
-  const way = wayTo(here.way, here.panel, panel);
-  setHere({ panel, way });
-  return way;
+  const stack = nextPanelStack(here.way, here.panel, panel);
+  setHere({ panel, way: stack });
+  return stack;
 }
 
-/** Whoever reads the gallery is likely to open a system. */
-function useNextSystem(panel: Panel | null): void {
+/** Preloads the system page while the gallery is open, since the user is likely to open a system next. */
+function usePreloadSystemPage(panel: Panel | null): void {
   const { words, language } = useShell();
   useEffect(() => {
     if (panel !== 'systems') return;
@@ -88,20 +92,20 @@ function useNextSystem(panel: Panel | null): void {
 /** Where no order of answers is checked, the evidence is the ledger's cases. */
 function shownPanel({ panel, scenario }: State): Panel | null {
   if (panel !== 'why') return panel;
-  const { merges, isRegister } = lookedAt(scenario);
+  const { merges, isRegister } = focusOf(scenario);
   return merges || isRegister ? panel : 'cases';
 }
 
-export function Panels() {
+export function PanelHost() {
   const panel = useApp(shownPanel);
-  useNextSystem(panel);
-  const way = useWay(panel);
-  // A moment that is shown has its own way back, and is part of what was opened.
+  usePreloadSystemPage(panel);
+  const stack = usePanelStack(panel);
+  // A highlighted moment counts as part of the panel that opened it, so wait until it closes too.
   useFocusBack(useApp((state) => state.panel === null && state.moment === null));
   if (panel === null) return null;
   return (
-    <PanelBefore value={way}>
-      <LatePanel key={panelOf(panel)} load={loadOf(panelOf(panel))} />
-    </PanelBefore>
+    <PanelStackContext value={stack}>
+      <LazyPanel key={panelOf(panel)} load={loadOf(panelOf(panel))} />
+    </PanelStackContext>
   );
 }

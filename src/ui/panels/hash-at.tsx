@@ -1,9 +1,9 @@
-/** The run's hash with the moment it is of: without it nobody could compare it. */
+/** Shows the run's trace hash with its time, since hashes are comparable only at the same time. */
 import { useShallow } from 'zustand/shallow';
 import { useApp } from '../base/context.ts';
 import { usePanelWords } from './panel-words.tsx';
 
-/** A name and its value, for a list of such. */
+/** Renders a dt/dd pair for use inside a description list. */
 export function HashAt() {
   const { about } = usePanelWords();
   const [at, hash] = useApp(useShallow(({ slice }) => [slice.time, slice.traceHash] as const));

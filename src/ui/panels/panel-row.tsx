@@ -1,16 +1,19 @@
-/** The button that opens a panel, in More and wherever one leads to another. */
+/** The button that opens a panel, used in the More menu and in other panels. */
 import type { Panel } from '../../store/state/state.ts';
 import { useApp, useShell } from '../base/context.ts';
-import type { Row, Rows } from './record.ts';
-import { isRemembered, remember } from './used.ts';
+import type { PanelMenuRow, PanelMenuRows } from './panel-types.ts';
+import { isRemembered, remember } from './recent-panels.ts';
 
-const folders = import.meta.glob<{ readonly rows: Rows }>('./*/rows.ts', { eager: true });
-export const ROWS: Rows = Object.assign({}, ...Object.values(folders).map(({ rows }) => rows));
+const folders = import.meta.glob<{ readonly rows: PanelMenuRows }>('./*/rows.ts', { eager: true });
+export const ROWS: PanelMenuRows = Object.assign(
+  {},
+  ...Object.values(folders).map(({ rows }) => rows),
+);
 
 export function PanelRow(props: {
   readonly panel: Panel;
-  readonly row: Row;
-  /** Instead of what the row does by itself. */
+  readonly row: PanelMenuRow;
+  /** Overrides the row's default action. */
   readonly open?: () => void;
 }) {
   const { panel, row } = props;

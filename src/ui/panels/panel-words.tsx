@@ -1,25 +1,25 @@
-/** The sentences of the panels that are one file to fetch: fetched with it. */
+/** Provides the messages of the bundled panels, which are loaded together with those panels. */
 import { createContext, useContext } from 'react';
 import type { ComponentType } from 'react';
-import { loadPanels } from '../../words/load-panels.ts';
-import type { PanelMessages } from '../../words/load-panels.ts';
-import { usePanelPart } from '../base/late.ts';
+import { loadPanels } from '../../i18n/load-panels.ts';
+import type { PanelMessages } from '../../i18n/load-panels.ts';
+import { usePanelChunk } from '../base/lazy.ts';
 
 const PanelWords = createContext<PanelMessages | null>(null);
 
 export function usePanelWords(): PanelMessages {
-  const says = useContext(PanelWords);
-  if (!says) throw new Error('no sentences around this panel');
-  return says;
+  const text = useContext(PanelWords);
+  if (!text) throw new Error('no sentences around this panel');
+  return text;
 }
 
-/** The panel as soon as its sentences are here. */
+/** Wraps a panel so that it renders once its messages have loaded. */
 export function withPanelWords(Panel: ComponentType): ComponentType {
   return function Worded() {
-    const says = usePanelPart(loadPanels);
+    const text = usePanelChunk(loadPanels);
     return (
-      says && (
-        <PanelWords value={says}>
+      text && (
+        <PanelWords value={text}>
           <Panel />
         </PanelWords>
       )

@@ -1,27 +1,27 @@
-/** Why somebody was not told, from what the engine found and nothing else: cable, copies, phones. */
+/** Explains why a client missed a write, using only the cause that the engine recorded. */
 import type { FoundViolation, NamedCut, OperationRecord } from '../../engine/index.ts';
-import type { ProofMessages } from '../../words/load-proof.ts';
-import { fibreName, placeName } from '../../words/names.ts';
-import { clientName } from '../told/evidence.ts';
-import type { Case } from '../told/evidence.ts';
-import { amountAsked } from '../told/phone-text.ts';
+import type { ProofMessages } from '../../i18n/load-proof.ts';
+import { fibreName, placeName } from '../../i18n/names.ts';
+import { clientName } from '../text/evidence.ts';
+import type { EvidenceContext } from '../text/evidence.ts';
+import { amountAsked } from '../text/phone-text.ts';
 
-/** Who missed what, and the two copies. */
+/** A missed write, the operation that missed it, and the two replicas involved. */
 interface Miss {
   readonly write: OperationRecord;
   readonly reader: OperationRecord;
-  /** Host that answered, and the one that had the write. */
+  /** `host` answered the reader; `holder` had the write. */
   readonly host: string | null;
   readonly holder: string | null;
 }
 
-/** Null where the engine could not name it. */
-export function missedIn(all: Case, { cause }: FoundViolation): Miss | null {
-  const write = all.operations.get(cause.missed ?? -1);
-  const reader = all.operations.get(cause.reader ?? -1);
+/** Returns the write that a violation's reader missed, or null if the engine did not identify both. */
+export function missedIn(evidence: EvidenceContext, { cause }: FoundViolation): Miss | null {
+  const write = evidence.operations.get(cause.missed ?? -1);
+  const reader = evidence.operations.get(cause.reader ?? -1);
   if (!write || !reader) return null;
-  // Replicas are numbered within the service that the operation is about.
-  const hosts = all.scenario.services[reader.service]?.hosts ?? [];
+  // Replica indices are relative to the operation's service.
+  const hosts = evidence.scenario.services[reader.service]?.hosts ?? [];
   const hostOf = (replica: number | undefined) =>
     replica === undefined ? null : (hosts[replica] ?? null);
   return {
@@ -32,83 +32,100 @@ export function missedIn(all: Case, { cause }: FoundViolation): Miss | null {
   };
 }
 
-const toldOf = (all: Case, { write, reader }: Miss) => ({
-  who: clientName(all, write),
+const missParams = (evidence: EvidenceContext, { write, reader }: Miss) => ({
+  who: clientName(evidence, write),
   amount: amountAsked(write),
-  reader: clientName(all, reader),
+  reader: clientName(evidence, reader),
 });
 
-export function causeText(says: ProofMessages, all: Case, violation: FoundViolation): string {
-  const { cause: words } = says;
+export function causeText(
+  text: ProofMessages,
+  evidence: EvidenceContext,
+  violation: FoundViolation,
+): string {
+  const { cause: words } = text;
   const { cause } = violation;
-  const missed = missedIn(all, violation);
+  const missed = missedIn(evidence, violation);
   if (cause.kind === 'bug') return words.bug;
   if (!missed) return words.late;
   const { host } = missed;
-  const told = toldOf(all, missed);
-  if (cause.kind === 'cut') return cutText(says, all, violation, { ...missed, ...told });
-  if (host === null) return words.raced(told);
-  const at = { ...told, place: placeName(all.words, host) };
+  const params = missParams(evidence, missed);
+  if (cause.kind === 'cut') return cutText(text, evidence, violation, { ...missed, ...params });
+  if (host === null) return words.raced(params);
+  const at = { ...params, place: placeName(evidence.words, host) };
   if (cause.lease) return words.lease(at);
   if (cause.kind !== 'lag') return words[cause.kind](at);
   if (cause.waited) return words[cause.waited](at);
   const isOnItsWay = cause.flight !== undefined && cause.lag !== undefined;
-  return isOnItsWay ? words.lag(at) : words.raced(told);
+  return isOnItsWay ? words.lag(at) : words.raced(params);
 }
 
-/** Both sides of a partition confirmed a write. Behind a one-way block, one side still hears the other. */
-export function isSplitBrain(all: Case, violation: FoundViolation): boolean {
+/**
+ * True if both sides of a partition acknowledged a write. One-way blocks do not count: one side still hears the
+ * other.
+ */
+export function isSplitBrain(evidence: EvidenceContext, violation: FoundViolation): boolean {
   const { kind, pair } = violation.cause;
-  const missed = missedIn(all, violation);
+  const missed = missedIn(evidence, violation);
   if (kind !== 'cut' || pair || !missed) return false;
   return [missed.write, missed.reader].every(
     ({ op, outcome }) => op.f !== 'read' && outcome === 'ok',
   );
 }
 
-/** The cause in a few words, beside the map that shows it. */
-export function momentText(says: ProofMessages, all: Case, violation: FoundViolation): string {
-  const missed = missedIn(all, violation);
-  if (!missed?.host) return causeText(says, all, violation);
+/** A short form of the cause, shown beside the map. */
+export function momentText(
+  text: ProofMessages,
+  evidence: EvidenceContext,
+  violation: FoundViolation,
+): string {
+  const missed = missedIn(evidence, violation);
+  if (!missed?.host) return causeText(text, evidence, violation);
   const { kind, flight } = violation.cause;
-  const told = { ...toldOf(all, missed), place: placeName(all.words, missed.host) };
+  const params = { ...missParams(evidence, missed), place: placeName(evidence.words, missed.host) };
   const fate = flight === undefined ? 'unsent' : kind === 'lag' ? 'flying' : 'died';
-  return `${says.moment[fate](told)} ${says.moment.next(told)}`;
+  return `${text.moment[fate](params)} ${text.moment.next(params)}`;
 }
 
-/** A message that died is told of only when one did; else who was kept from sending any. */
+/** Describes a partition as the cause: the dropped message if there was one, else the replica that could not send. */
 function cutText(
-  { cause: says }: ProofMessages,
-  all: Case,
+  { cause: text }: ProofMessages,
+  evidence: EvidenceContext,
   violation: FoundViolation,
-  told: Pick<Miss, 'host' | 'holder'> & Parameters<ProofMessages['cause']['apart']>[0],
+  params: Pick<Miss, 'host' | 'holder'> & Parameters<ProofMessages['cause']['apart']>[0],
 ): string {
   const { cause } = violation;
-  const { host, holder, ...who } = told;
-  const { scenario, words } = all;
+  const { host, holder, ...who } = params;
+  const { scenario, words } = evidence;
   if (cause.pair) {
     const [from, to] = cause.pair.map((at) => placeName(words, scenario.hosts[at]?.id ?? ''));
-    return says.closed({ ...who, from: from!, to: to! });
+    return text.closed({ ...who, from: from!, to: to! });
   }
-  if (host === null) return says.apart(who);
+  if (host === null) return text.apart(who);
   const place = placeName(words, host);
-  const fibres = fibresOf(all, violation).map((id) => fibreName(words, id));
+  const fibres = causeLinks(evidence, violation).map((id) => fibreName(words, id));
   if (cause.flight !== undefined && fibres[0] !== undefined) {
-    return says.died({ ...who, place, fibre: fibres[0] });
+    return text.died({ ...who, place, fibre: fibres[0] });
   }
-  if (holder === null || fibres.length === 0) return says.apart(who);
-  return says.unsent({ ...who, place, fibres, holder: placeName(words, holder) });
+  if (holder === null || fibres.length === 0) return text.apart(who);
+  return text.unsent({ ...who, place, fibres, holder: placeName(words, holder) });
 }
 
-/** The cut cables a cause is about: the one a message died in, else those that parted the two copies. */
-export function fibresOf(all: Case, violation: FoundViolation): readonly string[] {
+/**
+ * Returns the cut links behind a violation: the link that dropped the message, else those separating the two
+ * replicas.
+ */
+export function causeLinks(
+  evidence: EvidenceContext,
+  violation: FoundViolation,
+): readonly string[] {
   const { cause } = violation;
   const indices = cause.fibre === undefined ? (cause.cut ?? []) : [cause.fibre];
-  const open = indices.flatMap((index) => all.scenario.fibres[index]?.id ?? []);
+  const open = indices.flatMap((index) => evidence.scenario.fibres[index]?.id ?? []);
   if (cause.fibre !== undefined) return open;
-  const { host = null, holder = null } = missedIn(all, violation) ?? {};
+  const { host = null, holder = null } = missedIn(evidence, violation) ?? {};
   const parts = (cut: NamedCut): boolean =>
     cut.fibres.every((fibre) => open.includes(fibre)) &&
     cut.groups.some(({ hosts }) => hosts.includes(holder ?? '') && !hosts.includes(host ?? ''));
-  return all.scenario.cuts.find(parts)?.fibres ?? open;
+  return evidence.scenario.cuts.find(parts)?.fibres ?? open;
 }

@@ -1,28 +1,28 @@
-/** Of data that merges no order of answers is judged: what is, how it stands in this run, and what was done. */
+/** Verdict for CRDT data, where linearizability is not checked: convergence, lost writes and the latest operations. */
 import { useMemo } from 'react';
 import type { OperationRecord } from '../../engine/index.ts';
-import { loadProof } from '../../words/load-proof.ts';
-import type { ProofMessages } from '../../words/load-proof.ts';
-import { useApp, useWords } from '../base/context.ts';
-import { Mark } from '../base/icons/icons.tsx';
-import { usePanelPart } from '../base/late.ts';
-import { markOf } from '../told/counts.ts';
-import { answersOf, caseOf, clientName } from '../told/evidence.ts';
-import type { Case } from '../told/evidence.ts';
-import { ownDeed } from '../told/own-deed.ts';
-import { amountAsked, balanceTold } from '../told/phone-text.ts';
+import { loadProof } from '../../i18n/load-proof.ts';
+import type { ProofMessages } from '../../i18n/load-proof.ts';
+import { useApp, useMessages } from '../base/context.ts';
+import { OutcomeMark } from '../base/icons/icons.tsx';
+import { usePanelChunk } from '../base/lazy.ts';
+import { operationMarkKind } from '../text/counts.ts';
+import { operationsWithReplies, evidenceContext, clientName } from '../text/evidence.ts';
+import type { EvidenceContext } from '../text/evidence.ts';
+import { contentEditOf } from '../text/content-edit.ts';
+import { amountAsked, balanceInReply } from '../text/phone-text.ts';
 import './good-run.css';
 
 const LISTED = 8;
 
 export function MergedRun() {
-  const says = usePanelPart(loadProof);
-  return says && <Judged says={says} />;
+  const strings = usePanelChunk(loadProof);
+  return strings && <MergedVerdict says={strings} />;
 }
 
-function Judged({ says }: { readonly says: ProofMessages }) {
+function MergedVerdict({ says: strings }: { readonly says: ProofMessages }) {
   const slice = useApp((state) => state.slice);
-  const { merged } = says;
+  const { merged } = strings;
   const { unlike, compared = 0, lost = 0 } = slice.meters;
   const confirmed = slice.operations.filter(
     ({ op, outcome }) => op.f !== 'read' && outcome === 'ok',
@@ -30,24 +30,24 @@ function Judged({ says }: { readonly says: ProofMessages }) {
   const n = confirmed.length;
   return (
     <>
-      <Stock says={says} />
+      <Stock says={strings} />
       <p>{merged.lead}</p>
       <ul>
         <li>{unlike ? merged.unlike(unlike) : merged.alike({ n: compared })}</li>
         <li>{lost > 0 ? merged.lost({ n, lost }) : merged.kept({ n })}</li>
       </ul>
-      <Latest says={says} />
+      <Latest says={strings} />
     </>
   );
 }
 
-/** Of what can run out: how much was promised, of how much. */
-export function Stock({ says }: { readonly says: ProofMessages }) {
-  const words = useWords();
+/** For a limited stock, shows how much was sold against how much was available. */
+export function Stock({ says: strings }: { readonly says: ProofMessages }) {
+  const words = useMessages();
   const slice = useApp((state) => state.slice);
   const { sold } = slice;
   if (!sold) return null;
-  const { merged } = says;
+  const { merged } = strings;
   const { belowZero: below = 0 } = slice.meters;
   if (sold.paid <= sold.had) return <p>{merged.enough(sold)}</p>;
   return (
@@ -63,14 +63,18 @@ interface Line {
   readonly text: string;
 }
 
-/** In the order of their answers. What one person typed letter by letter is one line. */
-function linesOf(all: Case, { acts }: ProofMessages, answers: readonly OperationRecord[]): Line[] {
-  const { steps } = all.words.verdict;
+/** Lists operations in order of completion. A client's consecutive typed characters merge into one line. */
+function linesOf(
+  evidence: EvidenceContext,
+  { acts }: ProofMessages,
+  answers: readonly OperationRecord[],
+): Line[] {
+  const { steps } = evidence.words.verdict;
   const lines: Line[] = [];
   const typing = new Map<number, { readonly at: number; readonly what: string }>();
   for (const one of answers.toSorted((a, b) => a.finishedIndex - b.finishedIndex)) {
-    const who = clientName(all, one);
-    const own = one.outcome === 'ok' ? ownDeed(one) : null;
+    const who = clientName(evidence, one);
+    const own = one.outcome === 'ok' ? contentEditOf(one) : null;
     const before = typing.get(one.client);
     if (own?.f === 'write') {
       const what = (before?.what ?? '') + own.what;
@@ -80,37 +84,42 @@ function linesOf(all: Case, { acts }: ProofMessages, answers: readonly Operation
       continue;
     }
     typing.delete(one.client);
-    const told = balanceTold(one) ?? 0;
+    const balance = balanceInReply(one) ?? 0;
     const text = own
       ? acts[own.f].did({ who, what: own.what })
       : one.outcome === 'declined'
-        ? steps.declined({ name: who, left: told })
+        ? steps.declined({ name: who, left: balance })
         : one.op.f === 'read'
-          ? steps.saw({ name: who, sees: told })
+          ? steps.saw({ name: who, sees: balance })
           : steps.paid({ name: who, amount: amountAsked(one) });
     lines.push({ one, text });
   }
   return lines;
 }
 
-function Latest({ says }: { readonly says: ProofMessages }) {
-  const words = useWords();
+function Latest({ says: strings }: { readonly says: ProofMessages }) {
+  const words = useMessages();
   const [scenario, operations] = [
     useApp((state) => state.scenario),
     useApp((state) => state.slice.operations),
   ];
   const lines = useMemo(
-    () => linesOf(caseOf(words, scenario, []), says, answersOf(operations)).slice(-LISTED),
-    [words, scenario, says, operations],
+    () =>
+      linesOf(
+        evidenceContext(words, scenario, []),
+        strings,
+        operationsWithReplies(operations),
+      ).slice(-LISTED),
+    [words, scenario, strings, operations],
   );
   if (lines.length === 0) return null;
   return (
     <>
-      <h3>{says.merged.latest}</h3>
+      <h3>{strings.merged.latest}</h3>
       <ol className="good-run">
         {lines.map(({ one, text }) => (
           <li key={one.id}>
-            <Mark kind={markOf(one)} />
+            <OutcomeMark kind={operationMarkKind(one)} />
             <span>
               <b>{text}</b>
               <small>{words.operations.at({ from: one.invokedAt, to: one.finishedAt })}</small>

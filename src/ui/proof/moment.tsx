@@ -1,43 +1,53 @@
 /**
- * The moment on the map that shows why somebody was not told: the cut cables, the copies, the message that
- * never came, and the way back to where the run stood.
+ * Highlights a violation's cause on the map (cut links, replicas, the undelivered message) and offers a way back
+ * to the previous time.
  */
 import { useEffect, useMemo, useRef } from 'react';
 import type { App } from '../../store/state/app.ts';
-import { pointAt } from '../../view/cable-curve.ts';
-import { centreOf, contains, grown, overlaps, pathOf, squareAround } from '../../view/geometry.ts';
-import type { Point, Rect } from '../../view/geometry.ts';
-import { plateType } from '../../view/layout.ts';
-import type { MapLayout, StageSize } from '../../view/layout.ts';
-import { obstaclesOf } from '../../view/spots.ts';
-import { textWidth } from '../../view/text-width.ts';
-import { rupees } from '../../words/format.ts';
-import type { LitLayers } from '../map/map-stage.tsx';
-import { amountAsked } from '../told/phone-text.ts';
-import { useActions, useApp, useWords } from '../base/context.ts';
-import { caseOf } from '../told/evidence.ts';
-import type { Case } from '../told/evidence.ts';
-import { fibresOf, missedIn, momentText } from './cause-text.ts';
+import { pointOnCable } from '../../render/cable-curve.ts';
+import {
+  centreOf,
+  contains,
+  grown,
+  overlaps,
+  pathOf,
+  squareAround,
+} from '../../render/geometry.ts';
+import type { Point, Rect } from '../../render/geometry.ts';
+import { plateType } from '../../render/layout.ts';
+import type { MapLayout, ViewportSize } from '../../render/layout.ts';
+import { obstaclesOf } from '../../render/spots.ts';
+import { textWidth } from '../../render/text-width.ts';
+import { rupees } from '../../i18n/format.ts';
+import type { HighlightLayers } from '../map/map-stage.tsx';
+import { amountAsked } from '../text/phone-text.ts';
+import { useActions, useApp, useMessages } from '../base/context.ts';
+import { evidenceContext } from '../text/evidence.ts';
+import type { EvidenceContext } from '../text/evidence.ts';
+import { causeLinks, missedIn, momentText } from './cause-text.ts';
 import type { ShownMoment } from './use-moment.ts';
 import './moment.css';
 
-function useCase({ moment }: ShownMoment): Case {
-  const words = useWords();
+function useEvidence({ moment }: ShownMoment): EvidenceContext {
+  const words = useMessages();
   const scenario = useApp((state) => state.scenario);
-  return useMemo(() => caseOf(words, scenario, moment.operations), [words, scenario, moment]);
+  return useMemo(
+    () => evidenceContext(words, scenario, moment.operations),
+    [words, scenario, moment],
+  );
 }
 
-/** What is to be seen, and the way back. */
+/** Toast that explains the highlighted moment, with a button to return to the previous time. */
 export function MomentPlate(shown: ShownMoment) {
-  const { says, moment } = shown;
-  const all = useCase(shown);
+  const { says: strings, moment } = shown;
+  const evidence = useEvidence(shown);
   const { leaveMoment } = useActions();
   const cameFrom = useApp((state) => state.cameFrom);
   const back = useRef<HTMLButtonElement>(null);
   useEffect(() => back.current?.focus({ preventScroll: true }), []);
   return (
     <div className="toast moment">
-      <span>{momentText(says, all, moment.violation)}</span>
+      <span>{momentText(strings, evidence, moment.violation)}</span>
       <button
         ref={back}
         type="button"
@@ -47,16 +57,16 @@ export function MomentPlate(shown: ShownMoment) {
           if (key === 'Escape') leaveMoment();
         }}
       >
-        {says.backTo({ at: cameFrom ?? moment.at })}
+        {strings.backTo({ at: cameFrom ?? moment.at })}
       </button>
     </div>
   );
 }
 
-/** What the map points out while it shows that moment, and no other. */
-export const litBy = (shown: ShownMoment, frame: App['frame']): LitLayers => ({
-  onCables: (layout) => <LitCables {...{ shown, layout }} />,
-  onSigns: (layout, taken) => <LitCopies {...{ shown, layout, taken, frame }} />,
+/** Returns the map highlights for a moment. They render only while the playhead is at that moment. */
+export const litBy = (shown: ShownMoment, frame: App['frame']): HighlightLayers => ({
+  onCables: (layout) => <HighlightedCables {...{ shown, layout }} />,
+  onSigns: (layout, taken) => <HighlightedReplicas {...{ shown, layout, taken, frame }} />,
 });
 
 interface Marks {
@@ -67,10 +77,10 @@ interface Marks {
 const useIsThere = ({ moment }: ShownMoment): boolean =>
   useApp((state) => state.playhead === moment.at);
 
-/** The cables it is about, under the messages. */
-function LitCables({ shown, layout }: Marks) {
-  const all = useCase(shown);
-  const lit = fibresOf(all, shown.moment.violation);
+/** Highlights the links involved, below the messages. */
+function HighlightedCables({ shown, layout }: Marks) {
+  const evidence = useEvidence(shown);
+  const lit = causeLinks(evidence, shown.moment.violation);
   if (!useIsThere(shown)) return null;
   return (
     <g className="moment-cables" aria-hidden="true">
@@ -83,24 +93,24 @@ function LitCables({ shown, layout }: Marks) {
   );
 }
 
-/** The two copies, and the message between them. */
-function LitCopies({
+/** Highlights the two replicas involved and the message between them. */
+function HighlightedReplicas({
   shown,
   layout,
   taken,
   frame,
 }: Marks & { readonly taken: readonly Rect[]; readonly frame: App['frame'] }) {
-  const all = useCase(shown);
+  const evidence = useEvidence(shown);
   const isThere = useIsThere(shown);
-  const { says, moment } = shown;
-  const missed = missedIn(all, moment.violation);
+  const { says: strings, moment } = shown;
+  const missed = missedIn(evidence, moment.violation);
   if (!missed || !isThere) return null;
   const signs = layout.signs.filter(({ host }) => host === missed.host || host === missed.holder);
-  const message = messageAt(all, shown, layout, frame());
-  const told = layout.nodes[missed.host ?? ''];
-  const end = message?.died ? says.message.died : says.message.flying;
-  // A phone's map has no room for words about a message that never was.
-  const at = message?.at ?? (layout.kind === 'wide' ? told : undefined);
+  const message = messageAt(evidence, shown, layout, frame());
+  const readerNode = layout.nodes[missed.host ?? ''];
+  const end = message?.died ? strings.message.died : strings.message.flying;
+  // The narrow map has no room to label a message that was never sent.
+  const at = message?.at ?? (layout.kind === 'wide' ? readerNode : undefined);
   return (
     <g className="moment-copies" aria-hidden="true">
       {signs.map(({ host, rect }) => (
@@ -108,7 +118,7 @@ function LitCopies({
       ))}
       {at && (
         <Plate
-          text={`${rupees(amountAsked(missed.write))} · ${message ? end : says.message.unsent}`}
+          text={`${rupees(amountAsked(missed.write))} · ${message ? end : strings.message.unsent}`}
           at={at}
           taken={taken}
           layout={layout}
@@ -124,9 +134,9 @@ interface Seen {
   readonly died: boolean;
 }
 
-/** The message on its cable; null where none was sent, or the moment's frame has not come. */
+/** Returns the missed message's position on its link. Null if none was sent or the frame has not arrived. */
 function messageAt(
-  { scenario }: Case,
+  { scenario }: EvidenceContext,
   { moment }: ShownMoment,
   { cables }: MapLayout,
   frame: ReturnType<App['frame']>,
@@ -134,10 +144,10 @@ function messageAt(
   if (frame?.time !== moment.at) return null;
   const flight = frame.flights.find(({ id }) => id === moment.violation.cause.flight);
   const curve = cables.find(({ fibre }) => fibre === scenario.fibres[flight?.fibre ?? -1]?.id);
-  return flight && curve ? { at: pointAt(curve, flight.where), died: flight.died } : null;
+  return flight && curve ? { at: pointOnCable(curve, flight.where), died: flight.died } : null;
 }
 
-/** Shape is kind: a copy is a square; a cross in it says that it ended here. */
+/** Draws the replication message as a square, crossed out if it was dropped here. */
 function Message({ at, died, layout }: Seen & { readonly layout: MapLayout }) {
   const r = 0.72 * layout.unit;
   return (
@@ -152,7 +162,7 @@ function Message({ at, died, layout }: Seen & { readonly layout: MapLayout }) {
   );
 }
 
-/** Beside what it is about, with a line to it. */
+/** A label near the point `at`, with a leader line to it. */
 function Plate(props: {
   readonly text: string;
   readonly at: Point;
@@ -162,7 +172,7 @@ function Plate(props: {
   const { text, at, taken, layout } = props;
   const size = plateType(layout, 0.78);
   const box = { width: textWidth(text, size) + 0.9 * size, height: 1.7 * size };
-  const rect = besides(layout, at, box, [
+  const rect = placeLabelNear(layout, at, box, [
     ...obstaclesOf(layout, []),
     ...taken,
     squareAround(at, layout.unit),
@@ -179,10 +189,15 @@ function Plate(props: {
   );
 }
 
-/** The nearest place that covers nothing but cables; what is about a moment may lie on them. */
-function besides(layout: MapLayout, at: Point, box: StageSize, avoid: readonly Rect[]): Rect {
+/** Returns the nearest rectangle around `at` that overlaps none of `avoid`. It may cover cables. */
+function placeLabelNear(
+  layout: MapLayout,
+  at: Point,
+  box: ViewportSize,
+  avoid: readonly Rect[],
+): Rect {
   const { unit, width, height } = layout;
-  const stage = { x: 2, y: 2, width: width - 4, height: height - 4 };
+  const bounds = { x: 2, y: 2, width: width - 4, height: height - 4 };
   const places = Array.from({ length: 24 * 16 }, (_, i): Rect => {
     const angle = ((i % 16) * Math.PI) / 8;
     const far = (1.5 + Math.floor(i / 16) / 2) * unit;
@@ -193,6 +208,6 @@ function besides(layout: MapLayout, at: Point, box: StageSize, avoid: readonly R
     };
   });
   const isFree = (rect: Rect): boolean =>
-    contains(stage, rect) && avoid.every((other) => !overlaps(grown(rect, 3), other));
+    contains(bounds, rect) && avoid.every((other) => !overlaps(grown(rect, 3), other));
   return places.find(isFree) ?? places[4]!;
 }

@@ -1,17 +1,17 @@
-/** What the picture of a proof shows, whoever recorded the history: its shape with words. */
-import type { ProofArrow, ProofBar, ProofShape } from '../../view/proof-layout.ts';
-import type { ProofMessages } from '../../words/load-proof.ts';
+/** The model of a proof diagram (shape and labels), for both simulated and imported histories. */
+import type { ProofArrow, ProofBar, ProofShape } from '../../render/proof-layout.ts';
+import type { ProofMessages } from '../../i18n/load-proof.ts';
 
 export interface PictureBar extends ProofBar {
-  /** misled: must come after another operation, and yet before it. clash: that other one. */
+  /** `misled` must come both after and before another operation; `clash` is that other operation. */
   readonly part: 'misled' | 'clash' | 'origin' | 'other';
 }
 
-export interface Picture extends ProofShape {
+export interface ProofDiagramModel extends ProofShape {
   readonly bars: readonly PictureBar[];
 }
 
-/** The same of a run and of a file: places among the proof's operations. */
+/** The two conflicting orders, as indices into the proof's operations. Common to runs and imported histories. */
 interface Contradicting {
   readonly after: readonly Step[];
   readonly before: readonly Step[];
@@ -23,10 +23,10 @@ interface Step {
 }
 
 /**
- * What each operation is in a proof, and the arrows between them. `blame`: whoever was told last may
- * only have shown it.
+ * Returns each operation's role in a proof, and the ordering arrows. `blame` is the operation answered last, which
+ * may only have revealed the violation.
  */
-export function partsOf(
+export function proofRoles(
   contradiction: Contradicting | null,
   blame: number,
 ): { readonly partOf: (place: number) => PictureBar['part']; readonly arrows: ProofArrow[] } {
@@ -52,12 +52,12 @@ interface Drawn {
   readonly bar: Omit<PictureBar, 'row'>;
 }
 
-/** Rows in the order in which people first did something; arrows by places in `drawn`. */
-export function pictureOf(
+/** Builds the diagram with one row per client, in order of first operation. `arrows` index into `drawn`. */
+export function buildProofDiagram(
   drawn: readonly Drawn[],
   arrows: readonly ProofArrow[],
   notes: Pick<ProofShape, 'since' | 'band'>,
-): Picture {
+): ProofDiagramModel {
   const byTime = drawn.toSorted((a, b) => a.bar.call - b.bar.call);
   const rows = [...new Set(byTime.map(({ who }) => who))];
   const order = rows.flatMap((row) => byTime.filter(({ who }) => who === row));

@@ -1,24 +1,24 @@
 /**
- * The picture of a proof: people by time, and the two orders that cannot both be. One runs down the right
- * side, drawn through and numbered in a disc, the other up the left, dashed and numbered in a square.
+ * Draws a proof: clients over time, and the two contradictory orders. Order 1 runs down the right side, solid and
+ * numbered in a circle; order 2 runs up the left, dashed and numbered in a square.
  */
 import { useLayoutEffect, useRef, useState } from 'react';
 import type { RefObject } from 'react';
-import { layOutProof } from '../../view/proof-layout.ts';
-import type { PlacedArrow, PlacedBar, ProofLayout } from '../../view/proof-layout.ts';
-import type { Picture, PictureBar } from './picture.ts';
+import { layOutProof } from '../../render/proof-layout.ts';
+import type { PlacedArrow, PlacedBar, ProofLayout } from '../../render/proof-layout.ts';
+import type { ProofDiagramModel, PictureBar } from './picture.ts';
 import './proof.css';
 
-/** `label` says what kind of picture it is, for those who hear it. */
+/** `label` is the figure's accessible name. */
 export function ProofPicture({
   picture,
   label,
 }: {
-  readonly picture: Picture;
+  readonly picture: ProofDiagramModel;
   readonly label: string;
 }) {
   const place = useRef<HTMLDivElement>(null);
-  const { width, letter } = useRoom(place);
+  const { width, letter } = useFigureSize(place);
   const layout = layOutProof(picture, width, letter);
   return (
     <figure className="proof-figure" aria-label={label}>
@@ -34,13 +34,13 @@ export function ProofPicture({
           ))}
         </svg>
       </div>
-      <Spoken picture={picture} />
+      <ScreenReaderList picture={picture} />
     </figure>
   );
 }
 
-/** The same in words: who did what, one after the other. */
-function Spoken({ picture }: { readonly picture: Picture }) {
+/** Screen reader version of the diagram: the operations in order of invocation. */
+function ScreenReaderList({ picture }: { readonly picture: ProofDiagramModel }) {
   const { rows, bars, since, band } = picture;
   const order = bars.toSorted((a, b) => a.call - b.call);
   return (
@@ -54,16 +54,16 @@ function Spoken({ picture }: { readonly picture: Picture }) {
   );
 }
 
-interface Room {
+interface FigureSize {
   readonly width: number;
-  /** Height of a letter, in pixels. */
+  /** Font size in pixels. */
   readonly letter: number;
 }
 
-const PHONE: Room = { width: 328, letter: 13 };
+const PHONE: FigureSize = { width: 328, letter: 13 };
 
-function useRoom(place: RefObject<HTMLElement | null>): Room {
-  const [room, setRoom] = useState(PHONE);
+function useFigureSize(place: RefObject<HTMLElement | null>): FigureSize {
+  const [size, setSize] = useState(PHONE);
   useLayoutEffect(() => {
     const element = place.current;
     if (!element) return undefined;
@@ -71,7 +71,7 @@ function useRoom(place: RefObject<HTMLElement | null>): Room {
       const width = Math.floor(element.clientWidth);
       const letter = Number.parseFloat(getComputedStyle(element).fontSize);
       if (width < 1 || !Number.isFinite(letter)) return;
-      setRoom((before) =>
+      setSize((before) =>
         before.width === width && before.letter === letter ? before : { width, letter },
       );
     };
@@ -80,12 +80,12 @@ function useRoom(place: RefObject<HTMLElement | null>): Room {
     observer.observe(element);
     return () => observer.disconnect();
   }, [place]);
-  return room;
+  return size;
 }
 
 interface Part {
   readonly layout: ProofLayout;
-  readonly picture: Picture;
+  readonly picture: ProofDiagramModel;
   readonly letter: number;
 }
 
@@ -118,7 +118,7 @@ function Strips({ layout, picture, letter }: Part) {
 
 const spanOf = ({ y, height }: ProofLayout['rows'][number]) => ({ y, height });
 
-/** From here on nothing that may still happen helps. */
+/** Marks the time from which no later event can make the history valid. */
 function Since({ layout, picture }: Part) {
   const { since, top, height } = layout;
   if (!since) return null;
@@ -134,7 +134,7 @@ function Since({ layout, picture }: Part) {
 
 function Bar({
   bar,
-  told,
+  told: model,
   letter,
 }: {
   readonly bar: PlacedBar;
@@ -145,10 +145,10 @@ function Bar({
   const thick = 0.55 * letter;
   const box = { x: x1, y: y - thick / 2, width: x2 - x1, height: thick, rx: 2 };
   const ring = 0.32 * letter;
-  const open = told.end === Infinity;
+  const open = model.end === Infinity;
   return (
-    <g className="proof-bar" data-part={told.part} data-open={open || undefined}>
-      {(told.part === 'misled' || told.part === 'clash') && (
+    <g className="proof-bar" data-part={model.part} data-open={open || undefined}>
+      {(model.part === 'misled' || model.part === 'clash') && (
         <rect
           className="proof-ring"
           x={box.x - ring}
@@ -166,9 +166,9 @@ function Bar({
       {bar.lines.map((line, i) => (
         <text key={line} x={bar.textX} y={bar.textY[i]}>
           {line}
-          {told.note !== '' && i === bar.lines.length - 1 && (
+          {model.note !== '' && i === bar.lines.length - 1 && (
             <tspan className="proof-note" dx={line === '' ? 0 : 0.7 * letter}>
-              {told.note}
+              {model.note}
             </tspan>
           )}
         </text>
@@ -194,7 +194,7 @@ function Arrow({ arrow, letter }: { readonly arrow: PlacedArrow; readonly letter
   );
 }
 
-/** 1 in a disc, 2 in a square. */
+/** The number of an order: 1 in a circle, 2 in a square. */
 function HalfShape({
   half,
   x,
@@ -221,7 +221,7 @@ function HalfShape({
   );
 }
 
-/** Before the sentence that says the same. */
+/** Legend icon for an order, shown before the sentence that explains it. */
 export function HalfMark({ half }: { readonly half: PlacedArrow['half'] }) {
   return (
     <svg className="proof-mark" viewBox="0 0 40 20" aria-hidden="true">

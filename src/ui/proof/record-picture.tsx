@@ -1,48 +1,48 @@
-/** The picture of a proof from somebody's recorded history: processes by time, operations as A, B, C. */
+/** Proof diagram for an imported history: processes over time, with operations labelled A, B, C. */
 import { useMemo } from 'react';
-import { loadProof } from '../../words/load-proof.ts';
-import type { ProofMessages } from '../../words/load-proof.ts';
-import type { RecordMessages } from '../../words/load-records.ts';
-import { letter, operationText } from '../../words/records/explanation-text.ts';
-import type { ExplanationLike } from '../../words/records/explanation-text.ts';
-import { useLate } from '../base/late.ts';
-import { noteOf, partsOf, pictureOf } from './picture.ts';
-import type { Picture } from './picture.ts';
+import { loadProof } from '../../i18n/load-proof.ts';
+import type { ProofMessages } from '../../i18n/load-proof.ts';
+import type { RecordMessages } from '../../i18n/load-records.ts';
+import { letter, operationNotation } from '../../i18n/history-io/explanation-text.ts';
+import type { ExplanationLike } from '../../i18n/history-io/explanation-text.ts';
+import { useLazy } from '../base/lazy.ts';
+import { noteOf, proofRoles, buildProofDiagram } from './picture.ts';
+import type { ProofDiagramModel } from './picture.ts';
 import { ProofPicture } from './proof-picture.tsx';
 
-/** `firstBad`: the event since which no order explains the history; null where that is not known. */
+/** `firstBad` is the first event at which no order explains the history, or null if unknown. */
 export function RecordPicture(props: {
   readonly records: RecordMessages;
   readonly explanation: ExplanationLike;
   readonly firstBad: number | null;
 }) {
   const { records, explanation, firstBad } = props;
-  const says = useLate(loadProof);
+  const strings = useLazy(loadProof);
   const picture = useMemo(
-    () => says && recordPicture(says, records, explanation, firstBad),
-    [says, records, explanation, firstBad],
+    () => strings && recordPicture(strings, records, explanation, firstBad),
+    [strings, records, explanation, firstBad],
   );
-  return says && picture && <ProofPicture picture={picture} label={says.picture} />;
+  return strings && picture && <ProofPicture picture={picture} label={strings.picture} />;
 }
 
 export function recordPicture(
-  says: ProofMessages,
+  strings: ProofMessages,
   records: RecordMessages,
   { operations, contradiction, blame }: ExplanationLike,
   firstBad: number | null,
-): Picture {
-  const { partOf, arrows } = partsOf(contradiction, blame);
+): ProofDiagramModel {
+  const { partOf, arrows } = proofRoles(contradiction, blame);
   const ends = operations.map(({ at }) => at?.end);
-  return pictureOf(
+  return buildProofDiagram(
     operations.map((operation, place) => {
       const { process, at } = operation;
-      const whose = at ? says.process : says.session;
+      const whose = at ? strings.process : strings.session;
       return {
         who: whose({ id: String(process) }),
         bar: {
-          text: `${letter(place)}: ${operationText(records, operation)}`,
-          note: noteOf(says, partOf(place)),
-          // A history of sessions tells no time: anything may have gone on at once.
+          text: `${letter(place)}: ${operationNotation(records, operation)}`,
+          note: noteOf(strings, partOf(place)),
+          // Session histories have no timestamps, so all operations are drawn as concurrent.
           call: at?.call ?? 0,
           end: at?.end ?? 1,
           part: partOf(place),
@@ -53,7 +53,7 @@ export function recordPicture(
     {
       since:
         firstBad !== null && ends.includes(firstBad)
-          ? { at: firstBad, text: says.sinceEvent({ event: String(firstBad) }) }
+          ? { at: firstBad, text: strings.sinceEvent({ event: String(firstBad) }) }
           : null,
       band: null,
     },

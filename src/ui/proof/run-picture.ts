@@ -1,38 +1,45 @@
-/** The picture of a contradiction of the run on screen: people, what they were told, and the cut. */
+/** Builds the proof diagram for a violation in the current run: clients, their replies and the partition. */
 import type {
-  Contradiction,
+  OrderCycle,
   FoundViolation,
   Intervention,
   OperationRecord,
 } from '../../engine/index.ts';
-import type { ProofMessages } from '../../words/load-proof.ts';
-import { amountAsked, balanceTold, toldAs } from '../told/phone-text.ts';
-import { clientName } from '../told/evidence.ts';
-import type { Case } from '../told/evidence.ts';
-import { fibresOf } from './cause-text.ts';
-import { noteOf, partsOf, pictureOf } from './picture.ts';
-import type { Picture } from './picture.ts';
+import type { ProofMessages } from '../../i18n/load-proof.ts';
+import { amountAsked, balanceInReply, changeVerb } from '../text/phone-text.ts';
+import { clientName } from '../text/evidence.ts';
+import type { EvidenceContext } from '../text/evidence.ts';
+import { causeLinks } from './cause-text.ts';
+import { noteOf, proofRoles, buildProofDiagram } from './picture.ts';
+import type { ProofDiagramModel } from './picture.ts';
 
 export function runPicture(drawn: {
   readonly says: ProofMessages;
-  readonly all: Case;
+  readonly all: EvidenceContext;
   readonly acts: readonly Intervention[];
   readonly violation: FoundViolation;
   readonly operations: readonly OperationRecord[];
-  readonly contradiction: Contradiction | null;
-}): Picture {
-  const { says, all, acts, violation, operations, contradiction } = drawn;
+  readonly contradiction: OrderCycle | null;
+}): ProofDiagramModel {
+  const {
+    says: strings,
+    all: evidence,
+    acts: interventions,
+    violation,
+    operations,
+    contradiction,
+  } = drawn;
   const blame = operations.findIndex(({ id }) => id === violation.blame);
-  const { partOf, arrows } = partsOf(contradiction, blame);
-  const cut = cutAround(all, violation, acts);
+  const { partOf, arrows } = proofRoles(contradiction, blame);
+  const cut = cutAround(evidence, violation, interventions);
   const at = positionsOf(operations, cut ? [cut.from, cut.to] : []);
   const last = operations[blame];
-  return pictureOf(
+  return buildProofDiagram(
     operations.map((one, place) => ({
-      who: clientName(all, one),
+      who: clientName(evidence, one),
       bar: {
-        text: barText(says, one),
-        note: noteOf(says, partOf(place)),
+        text: barText(strings, one),
+        note: noteOf(strings, partOf(place)),
         call: at(one.invokedAt, one.invokedIndex),
         end: answered(one) ? at(one.finishedAt, one.finishedIndex) : Infinity,
         part: partOf(place),
@@ -43,10 +50,10 @@ export function runPicture(drawn: {
       since: last
         ? {
             at: at(last.finishedAt, last.finishedIndex),
-            text: says.since({ at: violation.time }),
+            text: strings.since({ at: violation.time }),
           }
         : null,
-      band: cut && { from: at(cut.from), to: at(cut.to), text: says.cut },
+      band: cut && { from: at(cut.from), to: at(cut.to), text: strings.cut },
     },
   );
 }
@@ -56,9 +63,9 @@ const answered = ({ outcome }: OperationRecord): boolean =>
 
 function barText({ bar }: ProofMessages, one: OperationRecord): string {
   const amount = amountAsked(one);
-  const left = balanceTold(one);
+  const left = balanceInReply(one);
   if (one.op.f === 'read') return left === null ? bar.nothing : bar.check({ sees: left });
-  const f = one.op.f === 'update' ? toldAs(one.op.change) : 'write';
+  const f = one.op.f === 'update' ? changeVerb(one.op.change) : 'write';
   switch (one.outcome) {
     case 'ok':
       return bar[f]({ amount, left: left ?? 0 });
@@ -73,38 +80,41 @@ function barText({ bar }: ProofMessages, one: OperationRecord): string {
 }
 
 /**
- * Moments as positions: what happened at the same microsecond still came one after the other, and
- * hands act on the network before anything else does.
+ * Returns a function that maps a time and history index to its rank. Within one microsecond, interventions come
+ * first, then operations in history order.
  */
 function positionsOf(
   operations: readonly OperationRecord[],
   moments: readonly number[],
 ): (time: number, index?: number) => number {
   const key = (time: number, index: number): string => `${time} ${index}`;
-  const told = operations.flatMap((one) => [
+  const events = operations.flatMap((one) => [
     [one.invokedAt, one.invokedIndex] as const,
     ...(answered(one) ? [[one.finishedAt, one.finishedIndex] as const] : []),
   ]);
-  const order = [...moments.filter(Number.isFinite).map((time) => [time, -1] as const), ...told]
+  const order = [...moments.filter(Number.isFinite).map((time) => [time, -1] as const), ...events]
     .toSorted(([a, i], [b, j]) => a - b || i - j)
     .map(([time, index]) => key(time, index));
   return (time, index = -1) => (time === Infinity ? Infinity : order.indexOf(key(time, index)));
 }
 
-/** From when to when the cables were cut that the cause is about; null: it is about none. */
+/** Returns the interval during which the links behind a violation were cut, or null if no cut caused it. */
 function cutAround(
-  all: Case,
+  evidence: EvidenceContext,
   violation: FoundViolation,
-  acts: readonly Intervention[],
+  interventions: readonly Intervention[],
 ): { readonly from: number; readonly to: number } | null {
   const { cause, time } = violation;
-  const fibres = cause.kind === 'cut' ? fibresOf(all, violation) : [];
-  const touches = (act: Intervention, kind: 'cut' | 'heal'): boolean =>
-    act.kind === kind && act.fibres.some((fibre) => fibres.includes(fibre));
-  const from = acts
-    .filter((act) => touches(act, 'cut') && act.at <= (cause.at ?? time))
+  const fibres = cause.kind === 'cut' ? causeLinks(evidence, violation) : [];
+  const touches = (intervention: Intervention, kind: 'cut' | 'heal'): boolean =>
+    intervention.kind === kind && intervention.fibres.some((fibre) => fibres.includes(fibre));
+  const from = interventions
+    .filter((intervention) => touches(intervention, 'cut') && intervention.at <= (cause.at ?? time))
     .reduce<number | null>((latest, { at }) => Math.max(latest ?? 0, at), null);
   if (from === null) return null;
-  const healed = acts.filter((act) => touches(act, 'heal') && act.at > from && act.at <= time);
+  const healed = interventions.filter(
+    (intervention) =>
+      touches(intervention, 'heal') && intervention.at > from && intervention.at <= time,
+  );
   return { from, to: Math.min(...healed.map(({ at }) => at), Infinity) };
 }

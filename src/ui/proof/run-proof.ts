@@ -1,77 +1,92 @@
-/** A contradiction of the run on screen as See why tells and draws it. */
+/** The text and diagram that the "See why" panel shows for a violation. */
 import type {
   Because,
-  Contradiction,
+  OrderCycle,
   Explained,
   FoundViolation,
   Intervention,
   OperationRecord,
 } from '../../engine/index.ts';
-import { explainAmong, explainViolation } from '../../store/run/contradictions.ts';
-import type { ProofMessages } from '../../words/load-proof.ts';
-import { rivalsAmong, violationText } from '../told/evidence.ts';
-import type { Case } from '../told/evidence.ts';
+import { explainAmong, explainViolation } from '../../store/run/violations.ts';
+import type { ProofMessages } from '../../i18n/load-proof.ts';
+import { rivalsAmong, violationText } from '../text/evidence.ts';
+import type { EvidenceContext } from '../text/evidence.ts';
 import { causeText } from './cause-text.ts';
-import { deedsAmong } from './deeds.ts';
-import type { NameDeed } from './deeds.ts';
-import { fineText } from './fine-text.ts';
-import type { Picture } from './picture.ts';
+import { operationLabeler } from './operation-labels.ts';
+import type { OperationLabeler } from './operation-labels.ts';
+import { validReplyText } from './valid-reply-text.ts';
+import type { ProofDiagramModel } from './picture.ts';
 import { runPicture } from './run-picture.ts';
 
 export interface RunProof {
   readonly headline: string;
-  /** Where more payments are counted than the two that prove it: what they share. */
+  /** What the conflicting payments have in common, if there are more than two. Otherwise null. */
   readonly detail: string | null;
-  readonly picture: Picture;
-  /** The operations that are drawn, the misled one first. */
+  readonly picture: ProofDiagramModel;
+  /** The operations in the diagram, starting with the one that got the wrong reply. */
   readonly operations: readonly OperationRecord[];
-  /** "... must come after ..., because ...;" and "yet before it, because ..."; null: no order is at fault. */
+  /**
+   * The two contradictory orders ("must come after …", "yet before it …"). Null if the violation is not about
+   * order.
+   */
   readonly must: { readonly after: string; readonly before: string } | null;
   readonly cause: string;
   readonly fine: string | null;
 }
 
-/** `acts`: all that was done to the network, by the scenario or by hands. */
+/** `interventions` holds both the scenario's scripted faults and the user's. */
 export function runProof(
-  says: ProofMessages,
-  all: Case,
+  text: ProofMessages,
+  evidence: EvidenceContext,
   violation: FoundViolation,
-  acts: readonly Intervention[],
+  interventions: readonly Intervention[],
 ): RunProof {
-  const { told, operations, contradiction } = plainly(all, violation);
-  const { headline, detail } = violationText(all, told);
-  const isCrowded = rivalsAmong(all.operations.values(), [told]).length > 2;
+  const { told: simplified, operations, contradiction } = simplify(evidence, violation);
+  const { headline, detail } = violationText(evidence, simplified);
+  const isCrowded = rivalsAmong(evidence.operations.values(), [simplified]).length > 2;
   return {
     headline,
     detail: isCrowded ? detail : null,
     operations,
-    must: contradiction && mustText(says, all, operations, contradiction),
-    cause: causeText(says, all, violation),
-    fine: fineText(says, all, told),
-    picture: runPicture({ says, all, acts, violation, operations, contradiction }),
+    must: contradiction && mustText(text, evidence, operations, contradiction),
+    cause: causeText(text, evidence, violation),
+    fine: validReplyText(text, evidence, simplified),
+    picture: runPicture({
+      says: text,
+      all: evidence,
+      acts: interventions,
+      violation,
+      operations,
+      contradiction,
+    }),
   };
 }
 
-/** The one plain sentence of it alone. */
-export const runHeadline = (all: Case, violation: FoundViolation): string =>
-  violationText(all, plainly(all, violation).told).headline;
+/** Returns only the one-sentence summary of a violation. */
+export const runHeadline = (evidence: EvidenceContext, violation: FoundViolation): string =>
+  violationText(evidence, simplify(evidence, violation).told).headline;
 
-interface Plain {
-  /** Of the plainest kind that the proof allows. */
+interface SimplifiedViolation {
+  /** The violation, reclassified as the simplest kind that the proof supports. */
   readonly told: FoundViolation;
   readonly operations: readonly OperationRecord[];
-  readonly contradiction: Contradiction | null;
+  readonly contradiction: OrderCycle | null;
 }
 
-function plainly(all: Case, violation: FoundViolation): Plain {
-  const { operations: ids, contradiction } = explained(all, violation);
-  const operations = ids.flatMap((id) => all.operations.get(id) ?? []);
-  const told = contradiction ? retold(violation, operations, contradiction.before) : violation;
-  return { told, operations, contradiction };
+function simplify(evidence: EvidenceContext, violation: FoundViolation): SimplifiedViolation {
+  const { operations: ids, contradiction } = explained(evidence, violation);
+  const operations = ids.flatMap((id) => evidence.operations.get(id) ?? []);
+  const simplified = contradiction
+    ? reclassify(violation, operations, contradiction.before)
+    : violation;
+  return { told: simplified, operations, contradiction };
 }
 
-/** Whoever missed a payment and that payment may say it all; else the whole proof is asked. */
-function explained({ operations }: Case, violation: FoundViolation): Explained {
+/**
+ * Tries a minimal proof from the reader, the write it missed and the version it saw, then falls back to the full
+ * proof.
+ */
+function explained({ operations }: EvidenceContext, violation: FoundViolation): Explained {
   const { reader, missed } = violation.cause;
   const misled = operations.get(reader ?? -1);
   const direct = [misled, operations.get(missed ?? -1), operations.get(misled?.seen?.id ?? -1)];
@@ -81,10 +96,10 @@ function explained({ operations }: Case, violation: FoundViolation): Explained {
 }
 
 /**
- * After a contradiction the live check begins anew, and knows of some later ones only that no order
- * explains them. The steps of the proof tell which of the plain kinds they are.
+ * Reclassifies a generic `order` violation as fork, stale or backwards from its proof steps. The online checker
+ * restarts after a violation, so it reports some later ones only as `order`.
  */
-function retold(
+function reclassify(
   violation: FoundViolation,
   operations: readonly OperationRecord[],
   [first, then]: readonly Because[],
@@ -105,30 +120,30 @@ function retold(
 }
 
 function mustText(
-  says: ProofMessages,
-  all: Case,
+  text: ProofMessages,
+  evidence: EvidenceContext,
   operations: readonly OperationRecord[],
-  { after, before }: Contradiction,
+  { after, before }: OrderCycle,
 ): NonNullable<RunProof['must']> {
-  const name = deedsAmong(all, operations);
+  const name = operationLabeler(evidence, operations);
   const [a, b] = [operations[0]!, operations[1]!];
-  // One operation of each of two people: whose it is says which.
+  // With just two operations by different clients, the client's name is enough as a label.
   const involved = new Set(
     [...after, ...before].flatMap(({ from, to, reader = from }) => [from, to, reader]),
   );
   const brief = involved.size === 2 && a.client !== b.client;
-  const briefly: NameDeed = (one) => ({ ...name(one), brief });
+  const briefly: OperationLabeler = (one) => ({ ...name(one), brief });
   const reasons = (steps: readonly Because[]): string[] =>
-    steps.map((step) => reason(says, briefly, operations, step));
+    steps.map((step) => reason(text, briefly, operations, step));
   return {
-    after: says.must.after({ a: name(a), b: name(b), because: reasons(after) }),
-    before: says.must.before({ because: reasons(before) }),
+    after: text.must.after({ a: name(a), b: name(b), because: reasons(after) }),
+    before: text.must.before({ because: reasons(before) }),
   };
 }
 
 function reason(
-  { because: says }: ProofMessages,
-  name: NameDeed,
+  { because: text }: ProofMessages,
+  name: OperationLabeler,
   operations: readonly OperationRecord[],
   { from, to, why, reader }: Because,
 ): string {
@@ -137,17 +152,17 @@ function reason(
   switch (why) {
     case 'real-time':
     case 'session':
-      return says.over({ a, b });
+      return text.over({ a, b });
     case 'reads-from':
-      return says.saw({ a, b });
+      return text.saw({ a, b });
     case 'update':
-      return says.started({ a, b });
+      return text.started({ a, b });
     case 'overwrite': {
-      if (reader !== undefined) return says.missed({ a, b, c: name(operations[reader]!) });
+      if (reader !== undefined) return text.missed({ a, b, c: name(operations[reader]!) });
       const shown = x.seen?.data ?? 0;
       return x.op.f === 'read'
-        ? says.stillSaw({ a, b, shown })
-        : says.stillStarted({ a, b, shown });
+        ? text.stillSaw({ a, b, shown })
+        : text.stillStarted({ a, b, shown });
     }
   }
 }

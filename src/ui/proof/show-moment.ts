@@ -1,11 +1,11 @@
 /**
- * Closes the panel and shows how a contradiction came about. Looking only moves the playhead: the run
- * stays as it is, and goes on from where it stood.
+ * Closes the panel and shows the moment that caused a violation. Only the playhead moves; the run is unchanged and
+ * later resumes where it was.
  */
 import type { StoreApi } from 'zustand/vanilla';
 import type { FoundViolation } from '../../engine/index.ts';
 import type { App } from '../../store/state/app.ts';
-import { WHOLE } from '../../view/view.ts';
+import { WHOLE } from '../../render/view.ts';
 import type { Screen } from '../base/screen.ts';
 
 export function showMoment(
@@ -16,7 +16,7 @@ export function showMoment(
   const { playing, slice, moment } = store.getState();
   const { missed, reader, at = violation.time } = violation.cause;
   actions.look(at);
-  // Wherever the message died, it is in sight.
+  // Zoom out so that the dropped message is visible wherever it is.
   screen.setState({ view: WHOLE });
   store.setState({
     panel: null,
@@ -24,7 +24,7 @@ export function showMoment(
     moment: {
       violation,
       at,
-      // At that moment neither need be known yet.
+      // Capture both operations now, because they may not exist yet at that earlier time.
       operations: slice.operations.filter(({ id }) => id === missed || id === reader),
       resume: moment?.resume ?? playing,
     },

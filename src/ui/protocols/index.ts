@@ -1,10 +1,10 @@
-/** By the protocol's name, which its folder here has as well. */
-import type { ProtocolOnScreen } from './protocol.ts';
+/** Each protocol's UI module, keyed by folder name, which is also the protocol's name. */
+import type { ProtocolUi } from './protocol.ts';
 
-const folders = import.meta.glob<{ readonly onScreen: ProtocolOnScreen }>('./*/index.ts', {
+const folders = import.meta.glob<{ readonly onScreen: ProtocolUi }>('./*/index.ts', {
   eager: true,
 });
 
-export const ON_SCREEN: Readonly<Record<string, ProtocolOnScreen>> = Object.fromEntries(
+export const PROTOCOL_UI: Readonly<Record<string, ProtocolUi>> = Object.fromEntries(
   Object.entries(folders).map(([path, { onScreen }]) => [path.split('/')[1]!, onScreen]),
 );

@@ -1,34 +1,34 @@
-/** What only one protocol needs on screen: one folder each, named like its folder in the engine. */
+/** The interface for protocol-specific UI. Each protocol has one folder, named as in the engine. */
 import type { ComponentType } from 'react';
-import type { Inside, ServiceModel } from '../../engine/index.ts';
-import type { Numbers, OriginalId } from '../../store/run/as-shipped.ts';
-import type { InsideMessages } from '../../words/load-inside.ts';
+import type { ReplicaInspection, ServiceModel } from '../../engine/index.ts';
+import type { ServiceDefaults, UpstreamDefaultId } from '../../store/run/as-shipped.ts';
+import type { InsideMessages } from '../../i18n/load-inside.ts';
 import type { Fact } from '../base/facts.tsx';
-import type { Seen } from './seen.ts';
+import type { InspectorContext } from './inspector-context.ts';
 
 export interface PartsProps {
-  readonly seen: Seen;
-  /** Null while the copy is down. */
-  readonly inside: Inside | null;
+  readonly seen: InspectorContext;
+  /** The replica's internal state, or null while it is down. */
+  readonly inside: ReplicaInspection | null;
 }
 
-/** What a service executes and leaves out, following how it is configured. */
-export interface WhatRuns {
+/** The protocol features that a service simulates and omits under its current configuration. */
+export interface SimulatedFeatures {
   readonly follows: string;
   readonly executed: readonly string[];
   readonly leftOut: readonly string[];
 }
 
-export interface ProtocolOnScreen {
-  /** The inspector's: the inside of a copy, and how it stands beside the others. */
+export interface ProtocolUi {
+  /** Inspector sections showing a replica's state and how it compares with its peers. */
   readonly Parts: ComponentType<PartsProps>;
-  readonly whatRuns: (words: InsideMessages, service: ServiceModel) => WhatRuns;
-  /** Time-outs and settings in force, from the configuration that is executed. */
+  readonly whatRuns: (words: InsideMessages, service: ServiceModel) => SimulatedFeatures;
+  /** Lists the timeouts and settings of the configuration being run. */
   readonly facts: (words: InsideMessages, service: ServiceModel) => Fact[];
-  /** What its defaults come to: ours and the originals' by the same sentences. */
+  /** Describes the default settings, with the same wording for this simulator and the upstream system. */
   readonly values: (
     words: InsideMessages,
-    numbers: Numbers,
+    numbers: ServiceDefaults,
     whose: 'ours' | 'shipped',
-  ) => Partial<Record<OriginalId, string>>;
+  ) => Partial<Record<UpstreamDefaultId, string>>;
 }

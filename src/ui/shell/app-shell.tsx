@@ -1,50 +1,50 @@
-/** The page: map left, one column right, one bar below; on a phone the same parts, top to bottom. */
+/** Page layout: map on the left, a column on the right, a bar below. On a phone these are stacked. */
 import { createElement, useCallback, useEffect, useState } from 'react';
 import type { ComponentType, ReactNode } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { Bar } from '../page/bar/bar.tsx';
 import { Caption } from '../page/caption/caption.tsx';
 import { DashboardPlace } from '../page/dashboard/dashboard-place.tsx';
-import { loadLanes } from '../page/lanes/load-lanes.ts';
+import { loadComparisonView } from '../page/compare/load-comparison.ts';
 import { Live } from '../page/live/live.tsx';
 import { Header } from '../page/navigation/header.tsx';
 import { ModeRow } from '../page/mode/mode.tsx';
 import { MapSwitch } from '../page/navigation/map-switch.tsx';
-import { Panels } from '../page/panels.tsx';
+import { PanelHost } from '../page/panels.tsx';
 import { Phones } from '../page/phones/phones.tsx';
 import { Toast } from '../page/toast/toast.tsx';
-import { Corner, Top } from '../page/top/top.tsx';
+import { LanguageCorner, Top } from '../page/top/top.tsx';
 import { Trouble } from '../page/trouble/trouble.tsx';
 import { VerdictPlace } from '../page/verdict/verdict-place.tsx';
-import { useAbout } from '../base/about.ts';
-import { Shell, useActions, useApp, useScreen, useShell, useWords } from '../base/context.ts';
+import { useFocusedShell } from '../base/about.ts';
+import { Shell, useActions, useApp, useScreen, useShell, useMessages } from '../base/context.ts';
 import type { ShellContext } from '../base/context.ts';
 import { useWithSystem } from '../base/with-system.ts';
-import { useLate } from '../base/late.ts';
+import { useLazy } from '../base/lazy.ts';
 import { useNames } from '../base/names.ts';
 import { TrailPlace } from '../page/trail/trail-place.tsx';
-import type { Load } from '../base/late.ts';
-import { mistakesIn } from '../../store/run/broken.ts';
+import type { Load } from '../base/lazy.ts';
+import { enabledBugs } from '../../store/run/fault-status.ts';
 import { OPENING_SCENARIO } from '../../store/run/first-run.ts';
-import { lookedAt } from '../../store/run/looked.ts';
+import { focusOf } from '../../store/run/focus.ts';
 import { isAsShipped } from '../../store/run/main-service.ts';
 import { isModeless } from '../../store/state/panels.ts';
 import type { Beat, State } from '../../store/state/state.ts';
 import './shell.css';
 import './live-column.css';
-import './on-its-side.css';
+import './landscape.css';
 
-/** `map` is handed in, so that the first frame can put a still one in its place. */
+/** `map` is a prop so that the prerendered first frame can pass a static map. */
 export function AppShell(props: { readonly shell: ShellContext; readonly map: ReactNode }) {
   const { map } = props;
-  const shell = useNames(useAbout(useWithSystem(props.shell)));
+  const shell = useNames(useFocusedShell(useWithSystem(props.shell)));
   return (
     <Shell value={shell}>
-      <StripedPlace />
+      <BugBannerSlot />
       <Header />
-      <LentPlace />
-      <Stage map={map} />
-      <Panels />
+      <SharedLinkSlot />
+      <MainArea map={map} />
+      <PanelHost />
       <TermPlace />
       <Live />
     </Shell>
@@ -52,9 +52,9 @@ export function AppShell(props: { readonly shell: ShellContext; readonly map: Re
 }
 
 const loadTerm = async (language: ShellContext['language']) =>
-  (await import('../panels/glossary/term-dialog.tsx')).withWords(language);
+  (await import('../panels/glossary/term-dialog.tsx')).loadTermDialog(language);
 
-/** Only once a term is pressed. If its entry cannot be fetched, an open panel stays. */
+/** Lazy-loads the glossary dialog when a term is clicked. If loading fails, any open panel stays open. */
 function TermPlace() {
   const { app, screen } = useShell();
   const term = useScreen((state) => state.term);
@@ -62,50 +62,50 @@ function TermPlace() {
     screen.setState({ term: null });
     app.store.setState({ notice: { key: 'notFetched', parameters: {} } });
   }, [app, screen]);
-  const loaded = useLate(term && loadTerm, fail);
+  const loaded = useLazy(term && loadTerm, fail);
   return term && loaded && <loaded.TermDialog says={loaded.says} term={term} />;
 }
 
-const loadStriped: Load<ComponentType> = async () =>
-  (await import('../page/striped/striped.tsx')).Striped;
+const loadBugBanner: Load<ComponentType> = async () =>
+  (await import('../page/bug-banner/bug-banner.tsx')).BugBanner;
 
-/** Only once a system is broken on purpose; those beside this one say it there. */
-function StripedPlace() {
+/** Lazy-loads the injected-bug banner when a bug is enabled, or when compared runs might have one. */
+function BugBannerSlot() {
   const wanted = useApp(
-    ({ scenario, lanes }) => lanes.length > 0 || mistakesIn(scenario).length > 0,
+    ({ scenario, lanes }) => lanes.length > 0 || enabledBugs(scenario).length > 0,
   );
-  const Striped = useLate(wanted ? loadStriped : null, useActions().cannotOpen);
-  return Striped && createElement(Striped);
+  const BugBannerComponent = useLazy(wanted ? loadBugBanner : null, useActions().cannotOpen);
+  return BugBannerComponent && createElement(BugBannerComponent);
 }
 
-const loadLent: Load<ComponentType> = async (language) =>
-  (await import('../page/lent/share-lent.tsx')).withWords(language);
+const loadSharedLink: Load<ComponentType> = async (language) =>
+  (await import('../page/shared-link/shared-link-banner.tsx')).loadSharedLinkBanner(language);
 
-/** Only above what somebody shared, or what runs with others' defaults: nobody else fetches it. */
-function LentPlace() {
+/** Lazy-loads the banner for shared links and for runs that use upstream defaults. */
+function SharedLinkSlot() {
   const hasLine = useApp(
     ({ title, lock, embedded, run }) =>
       title !== null || lock !== 'none' || embedded || isAsShipped(run),
   );
   const wanted = useApp(({ sent }) => Boolean(sent)) || hasLine;
   const [failed, setFailed] = useState(false);
-  const Lent = useLate(
-    wanted ? loadLent : null,
+  const SharedLinkComponent = useLazy(
+    wanted ? loadSharedLink : null,
     useCallback(() => setFailed(true), []),
   );
-  if (wanted && Lent) return createElement(Lent);
+  if (wanted && SharedLinkComponent) return createElement(SharedLinkComponent);
   return hasLine && !failed && <div className="lent-awaited" />;
 }
 
 const loadEnd: Load<ComponentType> = async () => (await import('../page/end/end-card.tsx')).EndCard;
 
-/** Fetched once the network is to be repaired, which takes a while. Without it the page is for hands. */
+/** Lazy-loads the end card during the opening's slow repair step. If loading fails, skips to free play. */
 function EndPlace() {
   const actions = useActions();
   const beat = useApp((state) => state.beat);
   const [isMissing, setMissing] = useState(false);
   const near = beat === 'repair' || beat === 'settled' || beat === 'end';
-  const EndCard = useLate(
+  const EndCard = useLazy(
     near ? loadEnd : null,
     useCallback(() => setMissing(true), []),
   );
@@ -118,10 +118,10 @@ function EndPlace() {
 
 const loadPlate: Load<ComponentType> = async () => (await import('../page/system/story.tsx')).Story;
 
-/** Only over another map than the opening's: the others know what can be tried with them. */
+/** Lazy-loads the plate that suggests things to try, for any scenario except the opening's. */
 function SystemPlace() {
   const wanted = useApp(({ beat, run }) => beat === null && run.scenario !== OPENING_SCENARIO);
-  const Plate = useLate(wanted ? loadPlate : null);
+  const Plate = useLazy(wanted ? loadPlate : null);
   return <div className="system-place">{wanted && Plate && createElement(Plate)}</div>;
 }
 
@@ -132,15 +132,15 @@ const loadScoreboard: Load<ComponentType> = async () =>
 function ScoreboardPlace() {
   const { system } = useShell();
   const wanted = useApp(
-    ({ lesson, scenario }) => lesson === null && Boolean(system ?? lookedAt(scenario).audit),
+    ({ lesson, scenario }) => lesson === null && Boolean(system ?? focusOf(scenario).audit),
   );
-  const Scoreboard = useLate(wanted ? loadScoreboard : null);
+  const Scoreboard = useLazy(wanted ? loadScoreboard : null);
   return wanted && Scoreboard && createElement(Scoreboard);
 }
 
 const loadLesson = () => import('../page/lesson/lesson.tsx');
 
-/** The open lesson's parts of the page; `awaited` while they are being fetched. */
+/** Lazy-loads the open lesson's components. `awaited` is true while they load. */
 function useLesson() {
   const { cannotOpen } = useActions();
   const learning = useApp((state) => state.lesson !== null);
@@ -149,39 +149,42 @@ function useLesson() {
     setFailed(true);
     cannotOpen();
   }, [cannotOpen]);
-  const loaded = useLate(learning ? loadLesson : null, fail);
+  const loaded = useLazy(learning ? loadLesson : null, fail);
   return { lesson: learning && loaded, awaited: learning && !loaded && !failed };
 }
 
 const BEFORE_VERDICT: readonly (Beat | null)[] = ['hello', 'agree', 'cut', 'parted', 'ask'];
-const BEFORE_RULE: readonly (Beat | null)[] = [...BEFORE_VERDICT, 'refused'];
+const BEFORE_MODE_CHOICE: readonly (Beat | null)[] = [...BEFORE_VERDICT, 'refused'];
 
-/** Each part comes when the story has come to it: the verdict with Ravi's answer. */
-function hasCome({ beat, facts }: State): { readonly rule: boolean; readonly verdict: boolean } {
+/** Returns which parts the opening has revealed so far. The verdict appears with Ravi's reply. */
+function revealedParts({ beat, facts }: State): {
+  readonly rule: boolean;
+  readonly verdict: boolean;
+} {
   const answered = beat !== 'refused' || (facts?.ravi?.outcome ?? null) !== null;
   return {
-    rule: !BEFORE_RULE.includes(beat),
+    rule: !BEFORE_MODE_CHOICE.includes(beat),
     verdict: !BEFORE_VERDICT.includes(beat) && answered,
   };
 }
 
-function Stage({ map }: { readonly map: ReactNode }) {
-  const words = useWords();
+function MainArea({ map }: { readonly map: ReactNode }) {
+  const words = useMessages();
   const { still, wordless } = useShell();
   const beat = useApp((state) => state.beat);
   const rewinding = useApp((state) => state.rewinding);
-  // A modeless panel covers the column but not the page: nothing under it may take the focus.
+  // A modeless panel covers the column, so nothing in the column may take focus.
   const covered = useApp(({ panel }) => isModeless(panel));
-  const come = useApp(useShallow(hasCome));
+  const revealed = useApp(useShallow(revealedParts));
   const replaying = useApp((state) => state.replaying);
   const comparing = useApp((state) => state.lanes.length > 0);
-  const beside = useLate(comparing ? loadLanes : null, useActions().cannotOpen);
+  const beside = useLazy(comparing ? loadComparisonView : null, useActions().cannotOpen);
   const { lesson, awaited } = useLesson();
   const isLive = beat === null;
   const place = (
     <div className="map">
       {map}
-      {lesson ? <lesson.Corner /> : <Corner />}
+      {lesson ? <lesson.LessonCorner /> : <LanguageCorner />}
       <MapSwitch />
       <SystemPlace />
       <TrailPlace overMap />
@@ -202,20 +205,20 @@ function Stage({ map }: { readonly map: ReactNode }) {
       data-before={replaying !== null && replaying !== 'blank' ? '' : undefined}
     >
       {comparing && beside ? (
-        <beside.Lanes says={beside.says} />
+        <beside.ComparisonView says={beside.says} />
       ) : (
         <>
           {still !== true && place}
           <section className="side" aria-label={words.app.column} inert={covered}>
             <Top />
             {lesson ? <lesson.Column /> : <Caption />}
-            <div className={come.rule ? 'part-rule' : 'part-rule later'}>
+            <div className={revealed.rule ? 'part-rule' : 'part-rule later'}>
               <ModeRow />
             </div>
             {isLive && <DashboardPlace />}
             <Phones />
             {!isLive && (
-              <div className={come.verdict ? 'part-verdict' : 'part-verdict later'}>
+              <div className={revealed.verdict ? 'part-verdict' : 'part-verdict later'}>
                 <VerdictPlace />
               </div>
             )}
@@ -224,7 +227,7 @@ function Stage({ map }: { readonly map: ReactNode }) {
       )}
       <Toast />
       {lesson ? <lesson.Bar /> : <Bar />}
-      {/* Over a slow line the still's four maps come last: the words are there, and nothing moves. */}
+      {/* The prerendered page puts its four static maps last, so that on a slow connection the text appears first without layout shift. */}
       {still === true && place}
     </main>
   );

@@ -1,14 +1,14 @@
 /**
- * The page before any script: the opening's first still, rendered at build time from the very
- * components that take over. The map is there in four shapes; a media query picks one.
+ * Prerenders the opening's first frame at build time, with the same components that later take over. The map is
+ * rendered in four sizes, and a media query picks one.
  */
 import { renderToStaticMarkup } from 'react-dom/server';
 import { createStore } from 'zustand/vanilla';
 import type { App } from '../../store/state/app.ts';
 import { initialState } from '../../store/run/initial.ts';
-import { NOTHING_SAVED } from '../../store/files/saved.ts';
+import { NOTHING_SAVED } from '../../store/persistence/saved.ts';
 import type { Actions, State } from '../../store/state/state.ts';
-import { en } from '../../words/en.ts';
+import { en } from '../../i18n/en.ts';
 import { mapModel } from '../page/map/map-model.ts';
 import { MapStage } from '../map/map-stage.tsx';
 import { AppShell } from './app-shell.tsx';
@@ -17,8 +17,8 @@ import { createScreen } from '../base/screen.ts';
 import { sharePaths } from './shared-paths.ts';
 
 /**
- * Sizes of the map at 1280 x 720, 1440 x 900, 390 x 844 and 360 x 640; a media query shows the one
- * nearest in shape, scaled to fit (shell.css).
+ * Map sizes for viewports of 1280 x 720, 1440 x 900, 390 x 844 and 360 x 640. A media query shows the closest in
+ * aspect ratio, scaled to fit (shell.css).
  */
 const STILLS = [
   { id: 'wide-16-9', kind: 'wide', size: { width: 704, height: 624 } },
@@ -31,7 +31,7 @@ function stillShell(): ShellContext {
   const state: State = { ...initialState(NOTHING_SAVED, false), beat: 'hello' };
   const app: App = {
     store: createStore<State>(() => state),
-    // Nothing is carried out before the script is here; early-presses.ts says what was pressed.
+    // No action can run before the script loads; early-presses.ts records clicks until then.
     actions: {} as Actions,
     storage: { getItem: () => null, setItem: () => undefined },
     frame: () => null,
@@ -46,7 +46,7 @@ function stillShell(): ShellContext {
 
 export { outlines } from '../base/icons/devanagari.ts';
 
-/** The markup of #root. */
+/** Returns the prerendered markup of #root. */
 export function firstFrame(): string {
   const shell = stillShell();
   const still = { label: en.app.mapOf, seaName: en.map.sea, canDraw: false };
@@ -64,7 +64,7 @@ export function firstFrame(): string {
       ))}
     </div>
   );
-  // Each still shares by itself: an outline in one that is not displayed may not be drawn from.
+  // Deduplicate paths per map, because <use> may not render a path from an SVG that is not displayed.
   return renderToStaticMarkup(<AppShell shell={shell} map={map} />)
     .split(/(?=<div class="map-place still")/)
     .map(sharePaths)

@@ -1,16 +1,16 @@
 /**
- * Makes the still's markup small: a path drawn several times over (a cable with its casing, a coast
- * with its shallows) stands in it once and is used from there. The pictures stay the same.
+ * Shrinks the prerendered markup without changing its look: a repeated SVG path (a cable and its casing, a coast
+ * and its shallows) is defined once and referenced with <use>.
  */
 
-/** Shorter ones cost less than naming them. */
+/** Minimum length of path data to share. Shorter paths are smaller than a reference. */
 const WORTH_SHARING = 60;
 const MAP = /<svg class="map-layer"[^>]*>/;
 const PATH = /<path([^>]*?) d="([^"]+)"([^>]*)><\/path>/g;
 
-/** Every repeated outline of `markup` once, before its map; `part` tells the names of parts apart. */
+/** Moves repeated paths in `markup` into its map's <defs>. `part` keeps ids unique across calls. */
 export function sharePaths(markup: string, part: number): string {
-  // Without a map there is nowhere to keep them, and icons are short.
+  // Without a map there is no SVG to hold the definitions, and icon paths are short anyway.
   if (!MAP.test(markup)) return markup;
   const times = new Map<string, number>();
   for (const [, , d = ''] of markup.matchAll(PATH)) times.set(d, (times.get(d) ?? 0) + 1);

@@ -1,16 +1,15 @@
 /**
- * How the page learns at once that a worker is gone: no event says so when it was killed. A worker holds
- * a lock of its own name as long as it lives, and the page waits for that lock. Where there are no locks
- * (an old browser, a page without a secure origin) only silence tells.
+ * Detects a killed worker, for which browsers fire no event. The worker holds a Web Lock named after it for life,
+ * and the page waits for that lock. Without Web Locks (old browser, insecure origin), only a timeout detects it.
  */
 
-/** What a worker says once it holds its lock: nothing to those who listen for answers. */
+/** Posted by a worker once it holds its lock. Hidden from the page's other message listeners. */
 const HELD = 'held';
 
-/** Workers of all tabs share the names of locks. */
+/** Returns a random lock name, because lock names are shared by all tabs. */
 export const lifelineName = (): string => `cap-local ${Math.random()}`;
 
-/** In the worker, at its start. */
+/** Acquires the worker's lock for its whole life. Call in the worker at startup. */
 export function holdLifeline(
   worker: Pick<Worker, 'postMessage'> & { readonly name: string },
 ): void {
@@ -21,23 +20,23 @@ export function holdLifeline(
   held?.catch(() => undefined);
 }
 
-/** Workers that the page has closed. */
+/** Workers that the page terminated on purpose. */
 const closed = new WeakSet<Worker>();
 
-/** In the page: ends a worker that nobody needs any more. Nothing is heard of it from here on. */
+/** Terminates a worker from the page, and suppresses any further events from it. */
 export function closeWorker(worker: Worker): void {
   closed.add(worker);
   worker.terminate();
 }
 
-/** In the page: the worker breaks, to whoever listens for errors, when it is gone. */
+/** Called in the page: dispatches an `error` event on the worker when it dies. */
 export function watchLifeline(worker: Worker, name: string): void {
-  // One that is closed lets go of its lock like one that was killed.
-  const hush = (event: Event): void => {
+  // A worker closed on purpose also releases its lock, so suppress its events.
+  const suppressIfClosed = (event: Event): void => {
     if (closed.has(worker)) event.stopImmediatePropagation();
   };
-  worker.addEventListener('message', hush);
-  worker.addEventListener('error', hush);
+  worker.addEventListener('message', suppressIfClosed);
+  worker.addEventListener('error', suppressIfClosed);
   worker.addEventListener('message', (event) => {
     if (event.data !== HELD) return;
     event.stopImmediatePropagation();

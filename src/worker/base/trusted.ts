@@ -1,10 +1,10 @@
 /**
- * The page's only door to scripts of their own: its policy (`content-policy.ts` of the build) lets no
- * text become the address of one elsewhere. What comes here are addresses the build itself writes.
+ * The only place that creates workers. The page's CSP (`content-policy.ts` in the build) requires Trusted Types
+ * for script URLs, and only URLs written by the build reach here.
  */
 import { lifelineName, watchLifeline } from './lifeline.ts';
 
-/** Trusted Types, as far as they are used here; TypeScript's own library does not know them yet. */
+/** The subset of Trusted Types used here; TypeScript's DOM library does not declare them yet. */
 interface Factory {
   createPolicy(name: string, rules: { createScriptURL: (url: string) => string }): Policy;
 }
@@ -14,7 +14,7 @@ interface Policy {
 
 let policy: Policy | null = null;
 
-/** A browser without Trusted Types takes the address itself. */
+/** Returns a trusted script URL, or the plain string in a browser without Trusted Types. */
 function trusted(url: string | URL): string {
   const { trustedTypes } = globalThis as { readonly trustedTypes?: Factory };
   policy ??= trustedTypes?.createPolicy('cap-local', { createScriptURL: (own) => own }) ?? null;
@@ -22,8 +22,8 @@ function trusted(url: string | URL): string {
 }
 
 /**
- * The browser's own worker, whose death is heard as an error. Called by its name because the build looks
- * for `new Worker(new URL(…))` to find what workers are made of.
+ * Wraps the native Worker so that its death fires an `error` event. It must be named `Worker`, because the build
+ * finds worker entries by `new Worker(new URL(…))`.
  */
 export const Worker = function openWorker(url: URL, options?: WorkerOptions) {
   const name = lifelineName();
@@ -32,7 +32,7 @@ export const Worker = function openWorker(url: URL, options?: WorkerOptions) {
   return worker;
 } as unknown as typeof globalThis.Worker;
 
-/** Keeps the page for visits without a network; rejects where that is forbidden. */
+/** Registers the service worker for offline use. Rejects if the browser forbids it. */
 export async function keepOffline(): Promise<void> {
   await navigator.serviceWorker?.register(trusted('./sw.js'));
 }

@@ -1,20 +1,23 @@
-/** Hands are fed to a simulation at their moment, never scheduled, so that its copies hold no future. */
+/**
+ * Interventions are applied when their time comes, never scheduled ahead, so that clones of a simulation contain
+ * no future ones.
+ */
 import type { Intervention, Micros, Simulation } from '../../engine/index.ts';
 
-/** Simulation stops this far ahead of the playhead. */
+/** How far the simulation runs ahead of the playhead. */
 export const AHEAD: Micros = 5_000_000;
 
-/** Runs to `target`, making each recorded hand act at its moment. */
-export function advance(
+/** Runs to `target`, applying each recorded intervention at its time. */
+export function advanceSimulation(
   simulation: Simulation,
-  hands: readonly Intervention[],
+  interventions: readonly Intervention[],
   target: Micros,
 ): void {
-  for (const hand of hands) {
-    if (hand.at <= simulation.now) continue;
-    if (hand.at > target) break;
-    simulation.runUntil(hand.at - 1);
-    simulation.replay(hand);
+  for (const intervention of interventions) {
+    if (intervention.at <= simulation.now) continue;
+    if (intervention.at > target) break;
+    simulation.runUntil(intervention.at - 1);
+    simulation.replay(intervention);
   }
   simulation.runUntil(target);
 }

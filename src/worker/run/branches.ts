@@ -1,17 +1,25 @@
-/** Futures that were left and are kept: by the worker when hands act, by the page when runs replace one another. */
-import { isSame, isSameButHands, isSameRun, sameUntil } from '../../engine/index.ts';
+/** Records abandoned branches: in the worker after an intervention, and in the page when a run is replaced. */
+import {
+  isSameRunPart,
+  isSameExceptInterventions,
+  isSameRun,
+  sameUntil,
+} from '../../engine/index.ts';
 import type { Intervention, Micros } from '../../engine/index.ts';
-import type { Tape } from './messages.ts';
+import type { RunCheckpoint } from './messages.ts';
 import type { Branch } from './slice-types.ts';
 
-/** Of very many only the newest. */
-const MOST = 64;
+/** Maximum number of branches; the oldest are dropped. */
+const MAX_BRANCHES = 64;
 
 /**
- * Those that were left before, and this one. What hands did in it has been seen, also where it was
- * opened again at an earlier moment. Left once more at the same moment it is the same.
+ * Returns the branches with the current run added as one left at `leftAt`, or updated if it was already left
+ * there. The branch counts as shown at least up to its last intervention.
  */
-export function leave({ branches, run, frontier }: Tape, leftAt: Micros): Tape['branches'] {
+export function saveBranch(
+  { branches, run, frontier }: RunCheckpoint,
+  leftAt: Micros,
+): RunCheckpoint['branches'] {
   const shownUntil = Math.max(frontier, run.interventions.at(-1)?.at ?? 0);
   const known = branches.findIndex((one) => one.leftAt === leftAt && isSameRun(one.run, run));
   const before = branches[known];
@@ -20,24 +28,26 @@ export function leave({ branches, run, frontier }: Tape, leftAt: Micros): Tape['
     return branches.with(known, longer);
   }
   const id = Math.max(0, ...branches.map((one) => one.id)) + 1;
-  return [...branches.slice(1 - MOST), { id, name: null, run, leftAt, shownUntil }];
+  return [...branches.slice(1 - MAX_BRANCHES), { id, name: null, run, leftAt, shownUntil }];
 }
 
 /**
- * The future that was on screen until these acts, the newest of the tape, ended it: the one that was left
- * at their moment, with the same hands up to there. Undefined where they ended none.
+ * Returns the branch that the tape's newest interventions forked from: left at their time, and identical before
+ * it. Undefined if they caused no fork.
  */
-export function endedBy(acts: readonly Intervention[], tape: Tape): Branch | undefined {
+export function endedBy(newest: readonly Intervention[], tape: RunCheckpoint): Branch | undefined {
   const { run, branches } = tape;
-  const interventions = run.interventions.slice(0, -acts.length);
-  const leftAt = acts[0]!.at - 1;
-  // Undo leaves futures, too: those that have what was taken back.
-  const undone = [...tape.undone.flat(), ...acts];
+  const interventions = run.interventions.slice(0, -newest.length);
+  const leftAt = newest[0]!.at - 1;
+  // Undo also creates branches; exclude those that contain an undone intervention.
+  const undone = [...tape.undone.flat(), ...newest];
   return branches.findLast(
     (one) =>
       one.leftAt === leftAt &&
-      isSameButHands(one.run, run) &&
+      isSameExceptInterventions(one.run, run) &&
       sameUntil(interventions, one.run.interventions) >= leftAt &&
-      !one.run.interventions.some((act) => undone.some((gone) => isSame(act, gone))),
+      !one.run.interventions.some((intervention) =>
+        undone.some((gone) => isSameRunPart(intervention, gone)),
+      ),
   );
 }

@@ -1,99 +1,106 @@
 /**
- * The page's side of the conversation. Keeps the tape, asks for one frame at a time, and when the
- * worker dies or stays silent for two seconds of visible time, starts another with the same tape.
+ * The page's client for the engine worker. It holds the run's checkpoint (`tape`) and requests one frame at a
+ * time. If the worker dies or is silent for two seconds of visible time, it starts another from the checkpoint.
  */
 import type { Micros, Run, Scenario } from '../../engine/index.ts';
 import type { Branch } from './slice-types.ts';
 import { AHEAD } from './advance.ts';
-import { FeedReceiver } from './feed-news.ts';
+import { FeedReceiver } from './feed-delta.ts';
 import { decodeFrame } from './frame.ts';
-import type { Heard } from './heard.ts';
-import type { Line, OpenLine } from './line.ts';
-import { lookingAt } from './looked.ts';
-import type { Cost, FromWorker, Hand, Study, Tape, ToWorker } from './messages.ts';
-import { UNDERSTUDY } from './messages.ts';
-import { SliceReceiver } from './slice-news.ts';
-import { Standby } from './understudy.ts';
+import type { EngineListener } from './listener.ts';
+import type { WorkerChannel, OpenChannel } from './channel.ts';
+import { withFocus } from './focus.ts';
+import type {
+  Cost,
+  FromWorker,
+  UntimedIntervention,
+  RunQuery,
+  RunCheckpoint,
+  ToWorker,
+} from './messages.ts';
+import { STANDBY_RUN_ID } from './messages.ts';
+import { SliceReceiver } from './slice-delta.ts';
+import { Standby } from './standby.ts';
 
 const SILENCE_MS = 2000;
-/** And so much more for each operation: a long history takes a slow device seconds to tell. */
-const TELLING_MS = 0.1;
-/** For a worker that waits for the wire: until its first word, or while it fetches. */
+/** Extra timeout per operation, because a slow device takes seconds to report a long history. */
+const PER_OPERATION_MS = 0.1;
+/** Timeout while the worker is loading code: before its first message, or during a fetch. */
 const LOADING_MS = 15_000;
 const MOST_RESTARTS = 3;
 const FREE: Cost = { ms: 0, operations: 0, until: 0 };
 /**
- * A worker that still shows frames so long after its first, or has simulated all that there is to do, was
- * sound: the run does not kill its workers, and the next death counts as the first.
+ * A worker that has delivered frames for this long, or has finished simulating ahead, counts as healthy and resets
+ * the restart count.
  */
-const SOUND_MS = 10_000;
+const HEALTHY_MS = 10_000;
 
-/** A run as the worker hosts it, and what was told of it. */
+/** Client-side state of a run that the worker hosts. */
 interface Hosted {
-  /** New for each load, so that answers about a run already replaced are not heard. */
+  /** Unique per load, so that replies about a replaced run are ignored. */
   readonly runId: number;
-  tape: Tape;
-  /** A moment of it has been on screen, whole. */
+  tape: RunCheckpoint;
+  /** True once a complete frame of this run has been shown. */
   shown: boolean;
-  /** As it was heard first: every tape of the run has the same, and the page need not draw it anew. */
+  /** The scenario as first received. Reused for all of the run's checkpoints, so that the page need not re-render. */
   scenario: Scenario | undefined;
 }
 
 export class EngineClient {
-  private readonly openLine: OpenLine;
-  private heard: Heard;
+  private readonly openChannel: OpenChannel;
+  private listener: EngineListener;
   private current: Hosted | null = null;
-  /** The run on screen while the current one is on its way: it rests, to be had again at once. */
+  /** The run still on screen while `current` loads. It stays paused in the worker, so it can resume at once. */
   private before: Hosted | null = null;
-  /** The same, where another client hosts it. */
-  private elsewhere: Tape | null = null;
-  private line: Line | null = null;
-  /** What waits for the next `watch`; null: all is posted at once. */
-  private unsent: Parameters<Line['post']>[] | null = null;
+  /** Like `before`, but for a run that another client hosts. */
+  private elsewhere: RunCheckpoint | null = null;
+  private channel: WorkerChannel | null = null;
+  /** Messages deferred until the next `watch`. Null means messages are posted immediately. */
+  private unsent: Parameters<WorkerChannel['post']>[] | null = null;
   private runs = 0;
   private question = 0;
   private answered = 0;
   private frameAsked = false;
-  /** What is looked at or watched has changed since: that frame does not tell all. */
+  /** True if the focus or the open panels changed after the pending frame was requested, so it is incomplete. */
   frameOvertaken = false;
   private loading = false;
   private onWire = true;
   private silentMs = 0;
   private restarts = 0;
-  /** Visible time on this line with the run on screen: the way there proves nothing. */
+  /** Visible time for which this worker has shown the run, excluding the time spent loading it. */
   private shownMs = 0;
   private spare: Float64Array | null = null;
-  /** Hears every slice, also of a run that is gone: each is news against the one before, or whole. */
+  /** Must receive every run summary, even for a replaced run, because each may be a delta on the previous one. */
   private readonly slices = new SliceReceiver();
   private feed = new FeedReceiver();
-  /** What is not answered yet of the run on screen: another worker is asked again. */
-  private readonly studies = new Map<Study['kind'], Study>();
-  /** Panels that are open; told again to every worker and run. */
+  /** Unanswered queries about the current run, resent if the worker is replaced. */
+  private readonly studies = new Map<RunQuery['kind'], RunQuery>();
+  /** Which panels are open. Resent for every new worker and run. */
   private watching = { feed: false, inside: false };
-  /** What is looked at, if somebody chose; told again to every worker and run. */
-  looked: Scenario['shown'] | null = null;
+  /** The service and key that the user chose to focus on, or null. Resent for every new worker and run. */
+  focus: Scenario['shown'] | null = null;
 
-  /** The moment asked for last: there the run on screen stands, or it is on its way there. */
+  /** The last time requested: where the current run is, or is heading. */
   private wanted: Micros = 0;
   cost = FREE;
-  /** The worker has given the current run up. */
+  /** True if the worker has abandoned the current run after an error. */
   hasFailed = false;
   private standby: Standby | null;
 
-  /** `understudied`: the run should be back soon, however long it is. */
-  constructor(openLine: OpenLine, heard: Heard, understudied = false) {
-    this.standby = understudied ? new Standby(openLine) : null;
-    this.openLine = openLine;
-    this.heard = heard;
+  /** `withStandby` keeps a standby worker, so that even a long run recovers quickly from a crash. */
+  constructor(openChannel: OpenChannel, listener: EngineListener, withStandby = false) {
+    this.standby = withStandby ? new Standby(openChannel) : null;
+    this.openChannel = openChannel;
+    this.listener = listener;
     this.connect();
   }
 
-  get tape(): Tape | null {
+  get tape(): RunCheckpoint | null {
     return this.current?.tape ?? null;
   }
 
-  /** The run that the screen still shows; null when it is the current one, or none. */
-  get tapeBefore(): Tape | null {
+  /** The checkpoint of the previous run, if that is still on screen. Otherwise null. */
+  get tapeBefore(): RunCheckpoint | null {
     return this.before?.tape ?? this.elsewhere;
   }
 
@@ -101,71 +108,71 @@ export class EngineClient {
     return this.current?.runId ?? 0;
   }
 
-  /** An act, undo or redo has not been answered yet. */
+  /** True while an intervention, undo or redo awaits its reply. */
   get acting(): boolean {
     return this.question !== this.answered;
   }
 
-  /** A frame, or the run itself, is on its way. */
+  /** True while a frame is pending or the run is loading. */
   get asking(): boolean {
     return this.frameAsked || this.loading;
   }
 
-  /** Replaces the run. */
-  load(tape: Tape): void {
+  /** Replaces the current run with the one in `tape`. */
+  load(tape: RunCheckpoint): void {
     this.studies.clear();
     this.standby?.dismiss();
     this.cost = FREE;
-    if (!this.line) {
+    if (!this.channel) {
       this.restarts = 0;
       this.connect();
     }
     const { current, before } = this;
     if (before?.tape.run === tape.run) {
-      // Somebody changed his mind before the other run was there.
+      // The user went back before the new run finished loading, so resume the previous one.
       this.post({ type: 'drop', runId: this.runId });
       this.before = null;
       this.present(before, { type: 'resume', runId: before.runId });
       return;
     }
-    // An act that is lost with its answer must not be in a run that comes back.
-    const kept = current?.shown === true && !this.acting;
-    if (current) this.post({ type: kept ? 'rest' : 'drop', runId: current.runId });
-    if (kept) this.before = current;
+    // Do not retain a run with an unacknowledged intervention: it would reappear if the run resumed.
+    const retain = current?.shown === true && !this.acting;
+    if (current) this.post({ type: retain ? 'rest' : 'drop', runId: current.runId });
+    if (retain) this.before = current;
     this.send(tape);
   }
 
-  /** Another tape of the run: what is simulated and told of it stays, as far as hands did the same. */
-  retape(tape: Tape): void {
+  /** Loads another checkpoint of the same run, reusing the simulation up to where the interventions differ. */
+  retape(tape: RunCheckpoint): void {
     this.send(tape, this.runId, this.current?.scenario);
   }
 
-  /** From now on the worker simulates only when a frame is asked for. */
+  /** Stops the worker from simulating ahead; it then simulates only for requested frames. */
   rest(): void {
     this.post({ type: 'rest', runId: this.runId });
   }
 
-  /** Whether its frames tell all that those of `other` do. */
-  tellsAs({ watching, looked }: EngineClient): boolean {
-    return !watching.feed && !watching.inside && looked === this.looked;
+  /** True if this client's frames would contain everything that another client's frames do. */
+  coversFramesOf({ watching, focus: looked }: EngineClient): boolean {
+    return !watching.feed && !watching.inside && looked === this.focus;
   }
 
   /**
-   * Takes the place of `other`, with this tape of the run; `other` rests, and is heard as this one was.
-   * `isTold`: the page has the picture, and the worker is left alone until the next `watch`.
+   * Takes over from `other` with this checkpoint: swaps listeners and pauses `other`. If `isShown`, the page
+   * already has the frame, and posting is deferred until the next `watch`.
    */
-  relieve(other: EngineClient, tape: Tape, isTold: boolean): void {
-    if (isTold) this.unsent ??= [];
-    [this.heard, other.heard] = [other.heard, this.heard];
+  takeOverFrom(other: EngineClient, tape: RunCheckpoint, isShown: boolean): void {
+    if (isShown) this.unsent ??= [];
+    [this.listener, other.listener] = [other.listener, this.listener];
     [this.standby, other.standby] = [other.standby, this.standby];
     this.watching = other.watching;
-    this.looked = other.looked;
+    this.focus = other.focus;
     this.dropBefore();
     this.elsewhere = other.tapeBefore ?? other.tape;
     this.studies.clear();
     this.retape(tape);
-    // It has the run: the frame is made while the page still answers the press.
-    if (isTold) this.hasShown();
+    // This worker already has the run, so it can build the frame while the page is still handling the click.
+    if (isShown) this.hasShown();
     else this.askFrame(tape.playhead, true);
     other.attend({ feed: false, inside: false });
     this.standby?.dismiss();
@@ -173,11 +180,11 @@ export class EngineClient {
   }
 
   /**
-   * Asks for a frame, see the message: false while something is on its way. `sought`: on the way to
-   * this moment nothing else is wanted.
+   * Requests a frame; returns false if another request is pending. `sought` means no intermediate frames are
+   * wanted.
    */
   ask(time: Micros, sought: boolean): boolean {
-    if (this.asking || this.acting || !this.line) return false;
+    if (this.asking || this.acting || !this.channel) return false;
     this.askFrame(time, sought);
     return true;
   }
@@ -192,16 +199,22 @@ export class EngineClient {
     this.post({ type: 'frame', runId, time, sought, spare }, transfer);
   }
 
-  act(time: Micros, hands: readonly Hand[]): void {
-    this.post({ type: 'act', runId: this.runId, question: ++this.question, time, hands });
+  act(time: Micros, requested: readonly UntimedIntervention[]): void {
+    this.post({
+      type: 'act',
+      runId: this.runId,
+      question: ++this.question,
+      time,
+      hands: requested,
+    });
   }
 
-  /** The acts that need nothing but their moment. */
+  /** Sends an undo, redo or repair-all, which need only a time. */
   revise(type: 'undo' | 'redo' | 'mend', time: Micros): void {
     this.post({ type, runId: this.runId, question: ++this.question, time });
   }
 
-  /** Takes over what hands did in another run of the experiment. */
+  /** Applies the interventions of another run to this one. */
   adopt(time: Micros, interventions: Run['interventions']): void {
     this.post({ type: 'adopt', runId: this.runId, question: ++this.question, time, interventions });
   }
@@ -212,19 +225,19 @@ export class EngineClient {
     this.post({ type: 'branches', runId: this.runId, branches });
   }
 
-  study(study: Study): void {
+  study(study: RunQuery): void {
     if (study.kind === 'no-step') this.studies.delete('step');
     else this.studies.set(study.kind, study);
     this.post({ type: 'study', runId: this.runId, study });
   }
 
   lookAt(shown: Scenario['shown'] | null): void {
-    this.looked = shown;
+    this.focus = shown;
     this.frameOvertaken = true;
     this.post({ type: 'look-at', runId: this.runId, shown });
   }
 
-  /** The feed or the inspector was opened or closed. */
+  /** Tells the worker whether the event log and the inspector are open. */
   attend(watching: { readonly feed: boolean; readonly inside: boolean }): void {
     const before = this.watching;
     this.watching = { ...watching };
@@ -233,24 +246,26 @@ export class EngineClient {
     if (before.inside !== watching.inside) this.postInspect(watching.inside);
   }
 
-  /** Visible time passed: a silent worker is replaced. */
+  /** Watchdog tick for `elapsedMs` of visible time: flushes deferred messages and replaces a silent worker. */
   watch(elapsedMs: number): void {
     const { current, unsent, wanted, cost } = this;
     this.unsent = null;
-    for (const letter of unsent ?? []) this.post(...letter);
+    for (const args of unsent ?? []) this.post(...args);
     if (current?.shown) this.shownMs += elapsedMs;
     const isAwaited = this.tapeBefore !== null;
     if (current)
       this.standby?.accompany({ run: current.tape.run, time: wanted }, cost, isAwaited, elapsedMs);
     if (!this.asking && !this.acting) return;
     this.silentMs += elapsedMs;
-    const allowedMs = this.onWire ? LOADING_MS : SILENCE_MS + TELLING_MS * this.cost.operations;
+    const allowedMs = this.onWire
+      ? LOADING_MS
+      : SILENCE_MS + PER_OPERATION_MS * this.cost.operations;
     if (this.silentMs > allowedMs) this.replace();
   }
 
   close(): void {
-    this.line?.close();
-    this.line = null;
+    this.channel?.close();
+    this.channel = null;
     this.standby?.dismiss();
   }
 
@@ -269,24 +284,25 @@ export class EngineClient {
     this.shownMs = 0;
     this.unsent = null;
     try {
-      const heard: Parameters<OpenLine> = [
+      const listener: Parameters<OpenChannel> = [
         (message) => {
-          if (this.line === line) this.hear(message);
+          if (this.channel === channel) this.onMessage(message);
         },
         () => {
-          if (this.line === line) this.replace();
+          if (this.channel === channel) this.replace();
         },
       ];
-      const line: Line = this.standby?.takeOver(...heard) ?? this.openLine(...heard);
-      this.line = line;
+      const channel: WorkerChannel =
+        this.standby?.takeOver(...listener) ?? this.openChannel(...listener);
+      this.channel = channel;
     } catch (error) {
-      this.heard.onTrouble('noWorker', String(error));
+      this.listener.onTrouble('noWorker', String(error));
     }
   }
 
   private post(message: ToWorker, transfer: ArrayBuffer[] = []): void {
     if (this.unsent) this.unsent.push([message, transfer]);
-    else this.line?.post(message, transfer);
+    else this.channel?.post(message, transfer);
   }
 
   private postWatch(open: boolean): void {
@@ -298,7 +314,7 @@ export class EngineClient {
     this.post({ type: 'inspect', runId: this.runId, open });
   }
 
-  private send(tape: Tape, from = UNDERSTUDY, scenario?: Scenario): void {
+  private send(tape: RunCheckpoint, from = STANDBY_RUN_ID, scenario?: Scenario): void {
     const runId = ++this.runs;
     this.present({ runId, tape, shown: false, scenario }, { type: 'load', runId, tape, from });
   }
@@ -312,18 +328,18 @@ export class EngineClient {
     this.loading = true;
     this.silentMs = 0;
     this.post(message);
-    if (this.looked) this.lookAt(this.looked);
+    if (this.focus) this.lookAt(this.focus);
     if (this.watching.feed) this.postWatch(true);
     if (this.watching.inside) this.postInspect(true);
   }
 
   private replace(): void {
-    this.line?.close();
-    this.line = null;
+    this.channel?.close();
+    this.channel = null;
     this.spare = null;
     if (++this.restarts > MOST_RESTARTS) {
       this.standby?.dismiss();
-      this.heard.onTrouble('crashed', 'worker');
+      this.listener.onTrouble('crashed', 'worker');
       return;
     }
     this.connect();
@@ -332,12 +348,12 @@ export class EngineClient {
     if (!this.current) return;
     this.send(this.current.tape);
     for (const study of this.studies.values()) this.study(study);
-    this.heard.onReplaced();
+    this.listener.onReplaced();
   }
 
-  private hear(message: FromWorker): void {
+  private onMessage(message: FromWorker): void {
     this.silentMs = 0;
-    // Also when it fetches for a run replaced since: the next waits behind that.
+    // Also applies to a fetch for a replaced run, because the current run waits behind it.
     this.onWire = message.type === 'fetching';
     const slice = message.type === 'frame' && message.slice && this.slices.unpack(message.slice);
     const { current } = this;
@@ -345,53 +361,54 @@ export class EngineClient {
     switch (message.type) {
       case 'loaded':
         this.loading = false;
-        this.heard.onLoaded(lookingAt((current.scenario ??= message.scenario), this.looked));
+        this.listener.onLoaded(withFocus((current.scenario ??= message.scenario), this.focus));
         return;
       case 'frame':
-        // Of a run that came back: asked before it went.
+        // Ignore a frame that a resumed run requested before it was paused.
         if (this.loading) return;
-        if (slice) this.heard.onSlice(slice);
-        this.hearFrame(current, message);
+        if (slice) this.listener.onSlice(slice);
+        this.onFrameMessage(current, message);
         return;
       case 'reached':
         this.frameAsked = false;
         this.cost = message.cost;
-        this.heard.onReached(message.time, message.metrics);
+        this.listener.onReached(message.time, message.metrics);
         return;
       case 'acted':
         if (message.question !== this.question) return;
         this.answered = this.question;
         if (!message.acted.refusal) current.tape = message.acted.tape;
-        this.heard.onActed(message.acted);
+        this.listener.onActed(message.acted);
         return;
       case 'found':
         this.studies.delete(
           message.found.kind === 'failed' ? message.found.of : message.found.kind,
         );
-        this.heard.onFound(message.found);
+        this.listener.onFound(message.found);
         return;
       case 'trouble':
         this.loading = this.frameAsked = false;
         this.hasFailed = true;
         this.answered = this.question;
-        this.heard.onRunFailed(message.detail, message.why);
+        this.listener.onRunFailed(message.detail, message.why);
         return;
       case 'fetching':
     }
   }
 
-  private hearFrame(current: Hosted, message: FromWorker & { type: 'frame' }): void {
+  private onFrameMessage(current: Hosted, message: FromWorker & { type: 'frame' }): void {
     this.frameAsked = false;
     const frame = decodeFrame(message.block);
     this.cost = message.cost;
-    if (message.outlook.until >= frame.time + AHEAD || this.shownMs >= SOUND_MS) this.restarts = 0;
+    if (message.outlook.until >= frame.time + AHEAD || this.shownMs >= HEALTHY_MS)
+      this.restarts = 0;
     this.spare = message.block;
     const frontier = Math.max(current.tape.frontier, frame.time);
     current.tape = { ...current.tape, playhead: frame.time, frontier };
     if (message.settled) this.hasShown();
-    // What was on its way when the panel closed is of no use any more.
-    if (message.feed && this.watching.feed) this.heard.onFeed(this.feed.unpack(message.feed));
-    if (message.inside && this.watching.inside) this.heard.onInside(message.inside);
-    this.heard.onFrame(frame, message.outlook, message.settled && !this.frameOvertaken);
+    // Drop log and inspector data that was in flight when its panel closed.
+    if (message.feed && this.watching.feed) this.listener.onFeed(this.feed.unpack(message.feed));
+    if (message.inside && this.watching.inside) this.listener.onInside(message.inside);
+    this.listener.onFrame(frame, message.outlook, message.settled && !this.frameOvertaken);
   }
 }

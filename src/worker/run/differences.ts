@@ -1,25 +1,24 @@
 /**
- * How two runs of one experiment differ at the same moment: what came of each operation here and there.
- * Operations are the same when the same client asked the same at the same instant: ordinals shift as
- * soon as a hand acts once more in one of the two.
+ * Compares the outcomes of operations in two runs at the same time. Operations match by client, request and
+ * invocation time, because one extra intervention shifts the ids.
  */
 import type { OperationId, OperationRecord, Outcome, Simulation } from '../../engine/index.ts';
 import { groupsIn } from './groups.ts';
 import { shownKey } from './picture.ts';
 
-/** What came of an operation up to a moment: `lost` was confirmed, and no copy remembers it. */
-export type Fate = Outcome | 'lost' | 'open' | 'absent';
+/** An operation's outcome so far. `lost` means acknowledged, but no longer on any replica. */
+export type ComparedOutcome = Outcome | 'lost' | 'open' | 'absent';
 
-export interface Difference {
-  /** The operation here; null = it was never asked for here. */
+export interface OperationDifference {
+  /** The operation in this run, or null if it was never invoked here. */
   readonly here: OperationRecord | null;
   readonly there: OperationRecord | null;
-  /** What came of it: these two differ. */
-  readonly fates: readonly [here: Fate, there: Fate];
+  /** The operation's outcome in each run. The two always differ. */
+  readonly fates: readonly [here: ComparedOutcome, there: ComparedOutcome];
 }
 
-/** A history up to some moment, and which of its acknowledged writes are lost by then. */
-export interface Told {
+/** A history up to some time, and the acknowledged writes lost by then. */
+export interface HistoryPrefix {
   readonly operations: readonly OperationRecord[];
   readonly lost: ReadonlySet<OperationId>;
 }
@@ -27,14 +26,20 @@ export interface Told {
 const askedFor = ({ client, invokedAt, service, op }: OperationRecord): string =>
   JSON.stringify([client, invokedAt, service, op]);
 
-export function fateOf(record: OperationRecord | null, { lost }: Told): Fate {
+export function comparedOutcomeOf(
+  record: OperationRecord | null,
+  { lost }: HistoryPrefix,
+): ComparedOutcome {
   if (!record) return 'absent';
   if (record.outcome === 'ok' && lost.has(record.id)) return 'lost';
   return record.outcome ?? 'open';
 }
 
-/** The operations that fared differently, in the order in which they were asked for. */
-export function differing(here: Told, there: Told): readonly Difference[] {
+/** Returns the operations whose outcomes differ, in order of invocation. */
+export function differingOperations(
+  here: HistoryPrefix,
+  there: HistoryPrefix,
+): readonly OperationDifference[] {
   const others = new Map<string, OperationRecord[]>();
   for (const record of there.operations) {
     const name = askedFor(record);
@@ -47,36 +52,40 @@ export function differing(here: Told, there: Told): readonly Difference[] {
   const at = ([a, b]: (typeof pairs)[number]): number => (a ?? b)!.invokedAt;
   return pairs
     .toSorted((a, b) => at(a) - at(b))
-    .map(([a, b]) => ({ here: a, there: b, fates: [fateOf(a, here), fateOf(b, there)] as const }))
+    .map(([a, b]) => ({
+      here: a,
+      there: b,
+      fates: [comparedOutcomeOf(a, here), comparedOutcomeOf(b, there)] as const,
+    }))
     .filter(({ fates }) => fates[0] !== fates[1]);
 }
 
-/** One side of a comparison, beyond single operations. */
-export interface Standing {
+/** Summary of one run in a comparison. */
+export interface ComparedRunState {
   readonly contradictions: number;
   readonly lost: number;
-  /** Copies that were cut off have not told each other everything yet: more may be lost. */
+  /** True if partitioned replicas have not converged yet, so that more writes may be lost. */
   readonly apart: boolean;
-  /** By slot: rupees that the copy holds of the phones' wallet; null = none, or it is down. */
+  /** By slot, each replica's value in rupees for the displayed key. Null if absent or the replica is down. */
   readonly values: readonly (number | null)[];
 }
 
 export interface Differences {
-  readonly operations: readonly Difference[];
-  readonly here: Standing;
-  readonly there: Standing;
+  readonly operations: readonly OperationDifference[];
+  readonly here: ComparedRunState;
+  readonly there: ComparedRunState;
 }
 
-/** Of two simulations that stand at the same moment. */
+/** Compares two simulations, which must be at the same simulated time. */
 export function differences(here: Simulation, there: Simulation): Differences {
   return {
-    operations: differing(toldBy(here), toldBy(there)),
+    operations: differingOperations(historyPrefixOf(here), historyPrefixOf(there)),
     here: standingOf(here),
     there: standingOf(there),
   };
 }
 
-function toldBy(simulation: Simulation): Told {
+function historyPrefixOf(simulation: Simulation): HistoryPrefix {
   const { lostWrites } = simulation.measures();
   return {
     operations: simulation.history,
@@ -84,19 +93,19 @@ function toldBy(simulation: Simulation): Told {
   };
 }
 
-/** Where each side has answered alone, until the copies have met again. */
+/** True if partition sides have answered independently and the replicas have not converged since. */
 function isApart(simulation: Simulation): boolean {
   const { scenario, run, now, cuts } = simulation;
   const cut = scenario.fibres.flatMap(({ id }, fibre) => (cuts[fibre]! >= 0 ? [id] : []));
   if (cut.length === 0 && simulation.measures().convergedAt !== null) return false;
-  const healed = [...scenario.timeline, ...run.interventions].flatMap((act) =>
-    act.kind === 'heal' && act.at <= now ? act.fibres : [],
+  const healed = [...scenario.timeline, ...run.interventions].flatMap((intervention) =>
+    intervention.kind === 'heal' && intervention.at <= now ? intervention.fibres : [],
   );
   const sides = groupsIn(simulation, cut.length > 0 ? cut : healed);
   return sides.length > 1 && sides.some(({ statement }) => statement === 'answers-alone');
 }
 
-function standingOf(simulation: Simulation): Standing {
+function standingOf(simulation: Simulation): ComparedRunState {
   const { violations, lostWrites } = simulation.measures();
   const key = shownKey(simulation.scenario);
   return {

@@ -1,7 +1,4 @@
-/**
- * The worker's entry: gives the mailbox its clock and its line. The schema comes only with the first
- * run that needs it: the opening does without.
- */
+/** Entry point of the engine worker. The validation schema is lazy-loaded, since the opening does not need it. */
 import { holdLifeline } from '../base/lifeline.ts';
 import { openMailbox } from './mailbox.ts';
 import type { ToWorker } from './messages.ts';
@@ -10,16 +7,16 @@ declare const self: DedicatedWorkerGlobalScope;
 
 holdLifeline(self);
 
-// A message to ourselves queues behind those of the page and, unlike a timer, is not throttled.
+// Yield with a message to self: it queues behind the page's messages and, unlike a timer, is not throttled.
 const bell = new MessageChannel();
 let ring: (() => void) | null = null;
 bell.port1.addEventListener('message', () => ring?.());
 bell.port1.start();
 
 const hear = openMailbox({
-  fetchJudged: async () => (await import('./judged.ts')).createSimulation,
+  fetchJudged: async () => (await import('./full-engine.ts')).createSimulation,
   studies: (then) => {
-    import('./studies.ts').then(({ Scholar }) => then(Scholar)).catch(() => then(null));
+    import('./queries.ts').then(({ QueryRunner }) => then(QueryRunner)).catch(() => then(null));
   },
   wallMs: () => performance.now(),
   post: (message, transfer) => self.postMessage(message, transfer),

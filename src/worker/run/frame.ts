@@ -1,12 +1,11 @@
 /**
- * One frame as one block of doubles: what the painters need at one instant, packed so that it can be handed
- * from the worker to the page without copying. Layout: header {time, prefixHash, replicas, flights}, then
- * REPLICA_FIELDS per replica in slot order, then FLIGHT_FIELDS per flight. Every field is an exact integer;
- * `VOID` stands for "no value".
+ * Packs a frame (what the map draws at one instant) into a Float64Array, which transfers from worker to page
+ * without copying. Layout: header {time, prefixHash, replicas, flights}, REPLICA_FIELDS per replica in slot order,
+ * then FLIGHT_FIELDS per message. All fields are exact integers; `VOID` means no value.
  */
 import type { MessageClass, Micros, OperationId, ReplicaFacts } from '../../engine/index.ts';
 
-/** How prominent a message is. */
+/** How prominently a message is drawn. */
 export type Weight = 'hero' | 'related' | 'background';
 
 /** The kinds of message that the map can name. */
@@ -45,21 +44,21 @@ const KIND_INDEX: ReadonlyMap<string, number> = new Map(KINDS.map((kind, index) 
 
 export const messageKind = (kind: string): MessageKind => KINDS[KIND_INDEX.get(kind) ?? 0]!;
 
-/** What a sign shows of its replica. */
+/** The replica state shown by its value label on the map. */
 export interface ReplicaFrame {
   readonly up: boolean;
-  /** Keeps its state, but neither hears nor acts. Implies `up`. */
+  /** True if the replica keeps its state but processes nothing. Implies `up`. */
   readonly paused: boolean;
   readonly role: ReplicaFacts['role'];
-  /** The term in which it leads; 0 unless it does. */
+  /** The replica's term if it is the leader, otherwise 0. */
   readonly term: number;
-  /** The phones' key on this replica, whole rupees; null = absent or not readable. */
+  /** This replica's value for the displayed key, in whole rupees. Null if absent or unreadable. */
   readonly value: number | null;
-  /** Misses an acknowledged payment that another copy knows of. */
+  /** True if the replica is missing an acknowledged write that another replica has. */
   readonly stale: boolean;
 }
 
-/** A message at this instant. */
+/** An in-flight message at the frame's time. */
 export interface FlightFrame {
   readonly id: number;
   readonly messageClass: MessageClass;
@@ -68,20 +67,20 @@ export interface FlightFrame {
   /** Endpoints: replica slot, or client c as -(c + 1). */
   readonly from: number;
   readonly to: number;
-  /** Fibre index it is on; -1 on the access leg of `client`. Waiting at a site: where its next leg starts. */
+  /** Index of the link that the message is on, or waiting to enter; -1 on the access link of `client`. */
   readonly fibre: number;
-  /** Client index of the access leg, else -1. */
+  /** Index of the client whose access link the message is on, otherwise -1. */
   readonly client: number;
-  /** Per mille from the fibre's end a (access leg: from the client). */
+  /** Position in per mille from the link's end a (on an access link, from the client). */
   readonly where: number;
-  /** 1 = towards the fibre's end b (access leg: towards the site), -1 = the other way. */
+  /** 1 towards the link's end b (on an access link, towards the site), -1 the other way. */
   readonly heading: 1 | -1;
   readonly died: boolean;
-  /** Model time of its death, 0 while alive. */
+  /** Simulated time at which the message was dropped, or 0 if it was not. */
   readonly diedAt: Micros;
-  /** Client operation it serves, 0 for background. */
+  /** The client operation that the message serves, or 0 for background traffic. */
   readonly serves: OperationId;
-  /** A client's own request, or the answer to it, that one replica passes on to another. */
+  /** True for a client's request or reply that one replica forwards to another. */
   readonly relayed: boolean;
 }
 
@@ -89,7 +88,7 @@ export interface Frame {
   readonly time: Micros;
   /** 32-bit prefix of the trace hash over every event up to `time`. */
   readonly prefixHash: number;
-  /** In slot order. */
+  /** Replica states in slot order. */
   readonly replicas: readonly ReplicaFrame[];
   readonly flights: readonly FlightFrame[];
 }
@@ -103,15 +102,15 @@ const ROLES = ['leader', 'follower', 'candidate', 'member'] as const;
 const CLASSES = ['request', 'copy', 'vote', 'answer', 'beat', 'repair'] as const;
 const WEIGHTS = ['hero', 'related', 'background'] as const;
 
-/** Doubles a frame of this size takes. */
+/** Returns the number of doubles that a frame of this size needs. */
 export function frameLength(replicas: number, flights: number): number {
   return HEADER + replicas * REPLICA_FIELDS + flights * FLIGHT_FIELDS;
 }
 
-/** Packs a frame; reuses `spare` when it is big enough (it comes back from the page). */
+/** Packs a frame, reusing `spare` (a buffer returned by the page) if it is large enough. */
 export function encodeFrame(frame: Frame, spare?: Float64Array): Float64Array {
   const length = frameLength(frame.replicas.length, frame.flights.length);
-  // Half as much again, so that a growing crowd does not reallocate each frame.
+  // Allocate 50% extra, so that growing traffic does not reallocate every frame.
   const block = spare && spare.length >= length ? spare : new Float64Array(length + (length >> 1));
   block[0] = frame.time;
   block[1] = frame.prefixHash;

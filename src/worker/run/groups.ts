@@ -1,37 +1,42 @@
 /**
- * Who can still talk to whom: connected groups of hosts under a set of cut fibres, with the names, patterns
- * and statements the map gives them.
+ * Computes the sides of a partition (connected groups of hosts), with the names, patterns and statements shown on
+ * the map.
  */
-import { ruleOf, saidOf, serviceUnder, sidesOf } from '../../engine/index.ts';
+import {
+  modePreset,
+  protocolSettingsOf,
+  resolveServiceInMode,
+  sidesOf,
+} from '../../engine/index.ts';
 import type {
-  Level,
+  ConsistencyLevelName,
   Mode,
-  Powers,
+  ReadWriteAbility,
   Scenario,
   ServiceSettings,
   Side,
   Simulation,
 } from '../../engine/index.ts';
-import { lookedAt } from './looked.ts';
+import { focusOf } from './focus.ts';
 import type { Group } from './slice-types.ts';
 
-/** The service the screen is about. */
-export const mainService = (scenario: Scenario): ServiceSettings => lookedAt(scenario).settings;
+/** Returns the settings of the focused service. */
+export const mainService = (scenario: Scenario): ServiceSettings => focusOf(scenario).settings;
 
-/** The mistakes that the protocols of this scenario run with, by name; those of others do nothing. */
-export const mistakesIn = ({ services }: Scenario): readonly string[] =>
+/** Returns the names of the injected bugs in effect. Bugs of protocols that are not in use are ignored. */
+export const enabledBugs = ({ services }: Scenario): readonly string[] =>
   Object.values(services).flatMap(
-    (service) => saidOf(service, ruleOf(service.mode).protocol).bug ?? [],
+    (service) => protocolSettingsOf(service, modePreset(service.mode).protocol).bug ?? [],
   );
 
-/** What a level asks for, and of how many: in each of its regions, else of all copies. */
-export interface Asked {
+/** A consistency level's quorum: `need` of `of` replicas, per region or overall as `where` says. */
+export interface QuorumNeed {
   readonly need: number;
   readonly of: number;
   readonly where: 'anywhere' | 'own-region' | 'every-region';
 }
 
-/** Copies of a key by region, as placement spreads them: the same number in each, else `n` anywhere. */
+/** Returns the hosts per region that can hold a key, capped at `perRegion` if that is set. */
 function regionsOf(scenario: Scenario, service: ServiceSettings): ReadonlyMap<string, number> {
   const siteOf = new Map(scenario.hosts.map(({ id, site }) => [id, site]));
   const regionOf = new Map(scenario.sites.map(({ id, region }) => [id, region ?? '']));
@@ -46,8 +51,8 @@ function regionsOf(scenario: Scenario, service: ServiceSettings): ReadonlyMap<st
 
 const majority = (of: number): number => Math.floor(of / 2) + 1;
 
-/** How many replicas a level asks for, of `of`; of a region where the level counts regions. */
-function levelSize(level: Level | number, of: number): number {
+/** Returns how many of `of` replicas a consistency level requires. For regional levels, `of` is one region's count. */
+function levelSize(level: ConsistencyLevelName | number, of: number): number {
   switch (level) {
     case 'QUORUM':
     case 'LOCAL_QUORUM':
@@ -67,10 +72,10 @@ function levelSize(level: Level | number, of: number): number {
   }
 }
 
-const isLocal = (level: Level | number): boolean =>
+const isLocal = (level: ConsistencyLevelName | number): boolean =>
   level === 'LOCAL_ONE' || level === 'LOCAL_QUORUM';
 
-/** Hosts of the service that may keep copies: all, or only those that no client asks. */
+/** Returns the hosts that may store replicas: all, or with outside coordinators only those without clients. */
 function storingHosts({ services, clients }: Scenario): readonly string[] {
   const [[id, { hosts, dynamo }]] = Object.entries(services) as [[string, ServiceSettings]];
   if (dynamo?.coordinator !== 'outside') return hosts;
@@ -78,17 +83,20 @@ function storingHosts({ services, clients }: Scenario): readonly string[] {
   return hosts.filter((host) => !asked.has(host));
 }
 
-interface Ruled {
+interface ResolvedQuorums {
   readonly regions: ReadonlyMap<string, number>;
-  /** Copies of a key, wherever they are. */
+  /** The replication factor across all regions. */
   readonly of: number;
-  readonly levels: readonly [write: Level | number, read: Level | number];
-  /** Machines without a copy count in the place of absent ones. */
+  readonly levels: readonly [
+    write: ConsistencyLevelName | number,
+    read: ConsistencyLevelName | number,
+  ];
+  /** True for a sloppy quorum in which other hosts can stand in for unreachable replicas. */
   readonly standIns: boolean;
 }
 
-function ruledBy(scenario: Scenario, service: ServiceSettings, mode: Mode): Ruled {
-  const { write, read, quorum } = serviceUnder('', service, mode);
+function resolveQuorums(scenario: Scenario, service: ServiceSettings, mode: Mode): ResolvedQuorums {
+  const { write, read, quorum } = resolveServiceInMode('', service, mode);
   const { dynamo = {} } = service;
   const hosts = storingHosts(scenario);
   const regions = regionsOf(scenario, { ...service, hosts: [...hosts] });
@@ -99,27 +107,38 @@ function ruledBy(scenario: Scenario, service: ServiceSettings, mode: Mode): Rule
   return { regions, of, levels: [write, read], standIns };
 }
 
-/** What the write's or the read's level asks for, as people are told it. */
-function askedBy(level: Level | number, ruled: Ruled): Asked {
-  const anywhere = { need: levelSize(level, ruled.of), of: ruled.of, where: 'anywhere' } as const;
-  if ((!isLocal(level) && level !== 'EACH_QUORUM') || ruled.regions.size === 1) return anywhere;
-  // Regions of different sizes: what the largest asks for is enough everywhere.
-  const of = Math.max(...ruled.regions.values());
+/** Resolves a read or write consistency level to a quorum, for display. */
+function quorumNeedOf(level: ConsistencyLevelName | number, resolved: ResolvedQuorums): QuorumNeed {
+  const anywhere = {
+    need: levelSize(level, resolved.of),
+    of: resolved.of,
+    where: 'anywhere',
+  } as const;
+  if ((!isLocal(level) && level !== 'EACH_QUORUM') || resolved.regions.size === 1) return anywhere;
+  // If regions differ in size, use the largest: its quorum suffices in all of them.
+  const of = Math.max(...resolved.regions.values());
   const where = isLocal(level) ? 'own-region' : 'every-region';
   return { need: levelSize(level, of), of, where };
 }
 
-/** How many of a key's copies a write waits for and a read asks, the mode's preset resolved. */
+/** Returns the write and read quorums of a mode, with its preset applied. */
 export function levelsOf(
   scenario: Scenario,
   mode: Mode,
-): { readonly write: Asked; readonly read: Asked; readonly standIns: boolean } {
-  const ruled = ruledBy(scenario, mainService(scenario), mode);
-  const [write, read] = ruled.levels;
-  return { write: askedBy(write, ruled), read: askedBy(read, ruled), standIns: ruled.standIns };
+): { readonly write: QuorumNeed; readonly read: QuorumNeed; readonly standIns: boolean } {
+  const resolved = resolveQuorums(scenario, mainService(scenario), mode);
+  const [write, read] = resolved.levels;
+  return {
+    write: quorumNeedOf(write, resolved),
+    read: quorumNeedOf(read, resolved),
+    standIns: resolved.standIns,
+  };
 }
 
-/** How many of those who decide are among some hosts: of two groups, the one that lacks more. */
+/**
+ * Counts the voters among `hosts`. With two voter groups (joint consensus), returns the one further from a
+ * majority.
+ */
 export function votesOf(
   deciders: Group['deciders'],
   hosts: readonly string[],
@@ -129,13 +148,13 @@ export function votesOf(
     .reduce((least, each) => (each.of - 2 * each.have > least.of - 2 * least.have ? each : least));
 }
 
-export function canDecide(deciders: Group['deciders'], hosts: readonly string[]): boolean {
+export function hasVoterMajority(deciders: Group['deciders'], hosts: readonly string[]): boolean {
   const { have, of } = votesOf(deciders, hosts);
   return have * 2 > of;
 }
 
-/** What the service can do on one side, of whose hosts each can do this; `isAlone`: no other pays. */
-function statementOf(powers: readonly Powers[], isAlone: boolean): Group['statement'] {
+/** Summarizes what a partition side can do, from its hosts' abilities. `isAlone` is true if only one side can pay. */
+function statementOf(powers: readonly ReadWriteAbility[], isAlone: boolean): Group['statement'] {
   const [reads, pays] = [powers.map(({ read }) => read), powers.map(canPay)];
   if (!pays.includes(false)) return isAlone ? 'can-decide' : 'answers-alone';
   if (pays.includes(true)) return 'none';
@@ -143,25 +162,25 @@ function statementOf(powers: readonly Powers[], isAlone: boolean): Group['statem
   return reads.includes(false) ? 'none' : 'only-checks';
 }
 
-/** A payment reads before it writes. */
-const canPay = ({ read, write }: Powers): boolean => read && write;
+/** A payment reads before it writes, so it needs both quorums. */
+const canPay = ({ read, write }: ReadWriteAbility): boolean => read && write;
 
-/** What a run knows of the wallet on show, by hosts that hear each other. */
+/** What a running simulation knows about the focused key, for a set of connected hosts. */
 interface Known {
-  /** Hosts with a copy of it. */
+  /** Hosts that hold a replica of the key. */
   readonly keepers: readonly string[];
   readonly decidersFor: (hosts: readonly string[]) => Group['deciders'];
-  /** Null: its deciders tell. */
-  readonly powersFor: (hosts: readonly string[]) => readonly Powers[] | null;
+  /** Returns the hosts' read and write abilities, or null if a majority of voters determines them. */
+  readonly powersFor: (hosts: readonly string[]) => readonly ReadWriteAbility[] | null;
 }
 
-/** The sides that a run has under these cuts, and what each can do for this key. */
+/** Returns a simulation's partition sides under these cuts, and what each can do for the focused key. */
 export function groupsIn(
   simulation: Simulation,
   cut: readonly string[],
   scenario: Scenario = simulation.scenario,
 ): Group[] {
-  const { service, key } = lookedAt(scenario);
+  const { service, key } = focusOf(scenario);
   return groupsOf(scenario, cut, simulation.mode(service), {
     keepers: simulation.keepers(service, key),
     decidersFor: (hosts) => simulation.deciders(service, key, hosts),
@@ -169,7 +188,7 @@ export function groupsIn(
   });
 }
 
-/** The largest side first, which is plain; the others are striped and dotted in turn. */
+/** Assigns fill patterns by size: the largest side is plain, the others alternate stripes and dots. */
 export function patternsOf<S extends Side>(
   scenario: Scenario,
   sides: readonly S[],
@@ -177,16 +196,16 @@ export function patternsOf<S extends Side>(
   const service = mainService(scenario);
   const replicasIn = ({ hosts }: Side): number =>
     hosts.filter((host) => service.hosts.includes(host)).length;
-  // Among sides of equal size the one with the scenario's first hosts counts as the smaller: the
-  // south keeps its stripes when the others part, too.
+  // On a tie, the side with the scenario's first hosts counts as smaller, so the south keeps its stripes when the
+  // rest splits further.
   const bySize = sides.toReversed().sort((x, y) => replicasIn(y) - replicasIn(x));
   return new Map(bySize.map((side, rank) => [side, rank === 0 ? 2 : rank % 2 === 1 ? 1 : 3]));
 }
 
 /**
- * Groups of hosts under these cuts, the smaller ones first as the named cuts list them; one entry
- * while nobody is cut off. The largest is plain, the others striped and dotted. Without a run all hosts
- * keep the wallet and decide as the run begins, and nothing is said of sides that do not vote.
+ * Returns the partition sides under these cuts, smallest first; one entry if there is no partition. Without
+ * `known`, every host counts as a replica, the voters are the initial ones, and only log-based modes get
+ * statements.
  */
 export function groupsOf(
   scenario: Scenario,
@@ -196,15 +215,15 @@ export function groupsOf(
 ): Group[] {
   const service = mainService(scenario);
   const sides = sidesOf(scenario, cut);
-  // A run says itself of whom its deciders tell.
-  const votes = known !== undefined || ruleOf(mode).agreesBy === 'log';
+  // With a running simulation, `powersFor` returning null means that voters decide, whatever the mode.
+  const votes = known !== undefined || modePreset(mode).agreesBy === 'log';
   const { keepers, decidersFor, powersFor } = known ?? {
     keepers: service.hosts,
     decidersFor: () => [(votes && service.raft?.members) || service.hosts],
     powersFor: () => null,
   };
-  // What a side can do is said of protocols that work.
-  const silent = sides.length === 1 || mistakesIn(scenario).length > 0;
+  // Make no statement without a partition, or if an injected bug could falsify it.
+  const silent = sides.length === 1 || enabledBugs(scenario).length > 0;
   const patterns = patternsOf(scenario, sides);
   const powers = new Map(sides.map((side) => [side, silent ? null : powersFor(side.hosts)]));
   const paying = sides.filter((side) => powers.get(side)?.some(canPay));
@@ -212,7 +231,7 @@ export function groupsOf(
     const here = powers.get(side);
     if (here) return here.length > 0 ? statementOf(here, paying.length === 1) : 'none';
     if (silent || !votes) return 'none';
-    return canDecide(deciders, side.hosts) ? 'can-decide' : 'cannot-decide';
+    return hasVoterMajority(deciders, side.hosts) ? 'can-decide' : 'cannot-decide';
   };
   return [...patterns].toReversed().map(([side, pattern]) => {
     const deciders = decidersFor(side.hosts);

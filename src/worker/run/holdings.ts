@@ -1,15 +1,15 @@
 /** What the map shows of the data beyond the value of one key: other services' signs, and what led to the value. */
 import type { Key, OperationRecord, Scenario, Simulation } from '../../engine/index.ts';
 import type { FlowsSeen } from '../../engine/internal.ts';
-import { isFlow, keptBy } from './looked.ts';
-import type { KeptName, LookedAt } from './looked.ts';
+import { isFlow, valueKindOfKey } from './focus.ts';
+import type { StoredValueKind, Focus } from './focus.ts';
 
 /** The sign of a host that keeps a flow, or another service than the one that is looked at. */
 export interface ServiceSign {
   readonly service: string;
   readonly key: Key;
   /** `unfinished`: the value counts the operations of a flow that have not ended. */
-  readonly kept: KeptName | 'unfinished';
+  readonly kept: StoredValueKind | 'unfinished';
   /** Null while the host is down. */
   readonly value: number | null;
 }
@@ -34,7 +34,7 @@ function shownKeyOf({ services, clients }: Scenario, service: string): Key | und
   return phone?.key ?? Object.keys(initial)[0];
 }
 
-function serviceSignsOf(simulation: Simulation, looked: LookedAt, flows: FlowsSeen | undefined) {
+function serviceSignsOf(simulation: Simulation, looked: Focus, flows: FlowsSeen | undefined) {
   const { scenario, replicas } = simulation;
   const ids = Object.keys(scenario.services);
   const signs = new Map<string, ServiceSign>();
@@ -46,7 +46,7 @@ function serviceSignsOf(simulation: Simulation, looked: LookedAt, flows: FlowsSe
     const key = isWanted ? shownKeyOf(scenario, service) : undefined;
     if (key === undefined) continue;
     const settings = scenario.services[service]!;
-    const kept = isFlow(settings, key) ? 'unfinished' : keptBy(settings, key);
+    const kept = isFlow(settings, key) ? 'unfinished' : valueKindOfKey(settings, key);
     const value =
       kept === 'unfinished' ? flows?.unfinished[slot] : simulation.held(slot, key)?.data;
     signs.set(host, { service, key, kept, value: value ?? null });
@@ -66,7 +66,7 @@ function contributionsOf({ services }: Scenario, key: Key, asked: readonly Opera
   return Object.fromEntries(sums);
 }
 
-function lackingOf(simulation: Simulation, looked: LookedAt, asked: readonly OperationRecord[]) {
+function lackingOf(simulation: Simulation, looked: Focus, asked: readonly OperationRecord[]) {
   const { scenario, replicas, now } = simulation;
   const { key, service, settings } = looked;
   const settled = asked.filter(({ finishedAt }) => now - finishedAt >= SECOND);
@@ -84,7 +84,7 @@ function lackingOf(simulation: Simulation, looked: LookedAt, asked: readonly Ope
   );
 }
 
-function belowZeroOf({ scenario, replicas }: Simulation, looked: LookedAt) {
+function belowZeroOf({ scenario, replicas }: Simulation, looked: Focus) {
   const index = Object.keys(scenario.services).indexOf(looked.service);
   return Object.fromEntries(
     replicas.flatMap(({ service, host, state, protocol }) => {
@@ -98,7 +98,7 @@ function belowZeroOf({ scenario, replicas }: Simulation, looked: LookedAt) {
 /** `asked`: the operations on what is looked at. */
 export function holdingsOf(
   simulation: Simulation,
-  looked: LookedAt,
+  looked: Focus,
   asked: readonly OperationRecord[],
   flows: FlowsSeen | undefined,
 ): Holdings {

@@ -1,13 +1,12 @@
 /**
- * The moments worth slowing down for, noticed while the future is simulated: when an operation made
- * by hand begins, ends, or one of its messages starts or arrives; when a leader comes or goes; when
- * something planned happens. Auto speed reads them; they touch nothing.
+ * Records, while simulating ahead, the times at which Auto speed should slow down: a user operation or one of its
+ * messages starts or ends, the leader changes, or a planned intervention occurs. Has no effect on the run.
  */
 import type { Intervention, Micros, OperationId, Simulation } from '../../engine/index.ts';
 import type { Outlook } from './messages.ts';
-import { handOperations, isHandMessage } from './picture.ts';
+import { userOperationMap, servesUserOperation } from './picture.ts';
 
-/** Sorted instants without repeats. */
+/** A sorted set of times. */
 class Moments {
   private times: Micros[] = [];
 
@@ -26,89 +25,92 @@ class Moments {
   }
 }
 
-/** After a hand acted its messages may be on their way for so long after its answer. */
+/** How long after a user operation's reply its messages may still be in flight. */
 const AFTERMATH: Micros = 1_000_000;
 
-/** Leaders stay for a while: whoever asked for them at every look would ask in vain. */
+/** Interval between leader checks. Leaders change rarely, so checking on every call would be wasted. */
 const LEADERS_EVERY: Micros = 20_000;
 
 export class Horizon {
-  private readonly hand = new Moments();
-  private readonly other = new Moments();
-  /** Moments at which hands act, sorted; `nextAct` is the first not yet watched. */
-  private acts: readonly Micros[] = [];
-  private nextAct = 0;
-  /** Slots of those who lead. */
+  private readonly userMoments = new Moments();
+  private readonly otherMoments = new Moments();
+  /** Sorted times of the planned client requests. The next field indexes the first one not yet reached. */
+  private requestTimes: readonly Micros[] = [];
+  private nextRequest = 0;
+  /** Slots of the current leaders. */
   private readonly leaders: number[] = [];
   private leadersSeenAt: Micros = 0;
   private seenOperations = 0;
-  private readonly hands = new Set<OperationId>();
+  private readonly userOperationIds = new Set<OperationId>();
   private readonly open = new Set<OperationId>();
-  /** By message, when it left: one that is lost leaves again. */
+  /** Send time by message id. A retransmitted message has a new send time and is recorded again. */
   private readonly seenFlights = new Map<number, Micros>();
   private watchUntil: Micros = 0;
 
-  /** Starts over at `simulation`: its past is kept, what lies ahead is to be watched again. */
+  /** Restarts from the simulation's current time: keeps earlier moments and discards later ones. */
   restart(simulation: Simulation, planned: readonly Intervention[]): void {
     const { now } = simulation;
-    this.hand.dropAfter(now);
-    this.other.dropAfter(now);
-    for (const act of planned) {
-      if (act.at > now) (act.kind === 'invoke' ? this.hand : this.other).add(act.at);
+    this.userMoments.dropAfter(now);
+    this.otherMoments.dropAfter(now);
+    for (const intervention of planned) {
+      if (intervention.at > now)
+        (intervention.kind === 'invoke' ? this.userMoments : this.otherMoments).add(
+          intervention.at,
+        );
     }
-    this.acts = planned
-      .filter((act) => act.kind === 'invoke')
-      .map((act) => act.at)
+    this.requestTimes = planned
+      .filter((intervention) => intervention.kind === 'invoke')
+      .map((intervention) => intervention.at)
       .sort((a, b) => a - b);
-    this.nextAct = 0;
+    this.nextRequest = 0;
     this.findLeaders(simulation);
     this.seenOperations = 0;
-    this.hands.clear();
+    this.userOperationIds.clear();
     this.open.clear();
     this.seenFlights.clear();
     this.watchUntil = 0;
     this.watch(simulation);
   }
 
-  /** Takes note of what happened since the last call; call it every few model milliseconds. */
+  /** Records what happened since the last call. Call every few simulated milliseconds. */
   watch(simulation: Simulation): void {
     const { now } = simulation;
     if (now >= this.leadersSeenAt + LEADERS_EVERY && this.findLeaders(simulation)) {
-      this.other.add(now);
+      this.otherMoments.add(now);
     }
-    const acted = this.nextAct;
-    while ((this.acts[this.nextAct] ?? Infinity) <= now) this.nextAct++;
-    if (acted !== this.nextAct) this.findOperations(simulation);
+    const acted = this.nextRequest;
+    while ((this.requestTimes[this.nextRequest] ?? Infinity) <= now) this.nextRequest++;
+    if (acted !== this.nextRequest) this.findOperations(simulation);
     this.closeOperations(simulation);
     if (this.open.size > 0) this.watchUntil = now + AFTERMATH;
     if (now <= this.watchUntil) this.watchFlights(simulation);
   }
 
-  /** What lies ahead of `shown`, in a run that is simulated up to `until`. */
+  /** Summarizes what lies ahead of `shown`, in a run simulated up to `until`. */
   outlook(shown: Simulation, until: Micros): Outlook {
-    const hands = handOperations(shown);
-    const flights = hands.size > 0 ? shown.flights(0) : [];
+    const userOps = userOperationMap(shown);
+    const flights = userOps.size > 0 ? shown.flights(0) : [];
     return {
       until,
-      handOpen: [...hands.values()].some((record) => record.outcome === null),
-      handMoves: flights.some((f) => f.fate === 'flying' && isHandMessage(f, hands)),
+      handOpen: [...userOps.values()].some((record) => record.outcome === null),
+      handMoves: flights.some((f) => f.fate === 'flying' && servesUserOperation(f, userOps)),
       nextMoment: this.next(shown.now),
-      nextHand: this.nextHand(shown.now),
+      nextHand: this.nextUserMoment(shown.now),
     };
   }
 
-  /** The first moment after `time`, or null when none is in sight. */
+  /** Returns the first recorded moment after `time`, or null if none is known. */
   next(time: Micros): Micros | null {
-    const [hand, other] = [this.hand.next(time), this.other.next(time)];
-    return hand !== null && other !== null ? Math.min(hand, other) : (hand ?? other);
+    const [user, other] = [this.userMoments.next(time), this.otherMoments.next(time)];
+    return user !== null && other !== null ? Math.min(user, other) : (user ?? other);
   }
 
-  /** The first moment of an operation made by hand after `time`, or null. */
-  nextHand(time: Micros): Micros | null {
-    return this.hand.next(time);
+  /** Returns the first moment after `time` that belongs to a user operation, or null. */
+  nextUserMoment(time: Micros): Micros | null {
+    return this.userMoments.next(time);
   }
 
-  /** Whether others lead than before: notes would tell too, but there are many of them. */
+  /** Updates the set of leaders and returns true if it changed. Cheaper than scanning the protocol's notes. */
   private findLeaders(simulation: Simulation): boolean {
     const { leaders } = this;
     this.leadersSeenAt = simulation.now;
@@ -123,15 +125,15 @@ export class Horizon {
     return changed;
   }
 
-  /** Only where a hand acted is there a new operation of one: the history is read no more often. */
+  /** Scans the history for new user operations. Called only after a planned request, to limit scans. */
   private findOperations(simulation: Simulation): void {
     const { history } = simulation;
     for (; this.seenOperations < history.length; this.seenOperations++) {
       const record = history[this.seenOperations];
       if (!record?.byHand) continue;
-      this.hands.add(record.id);
+      this.userOperationIds.add(record.id);
       this.open.add(record.id);
-      this.hand.add(record.invokedAt);
+      this.userMoments.add(record.invokedAt);
     }
   }
 
@@ -141,17 +143,17 @@ export class Horizon {
       if (!record || record.outcome === null) continue;
       this.open.delete(id);
       this.watchUntil = simulation.now + AFTERMATH;
-      this.hand.add(record.finishedAt);
+      this.userMoments.add(record.finishedAt);
     }
   }
 
   private watchFlights(simulation: Simulation): void {
     for (const flight of simulation.flights(0)) {
       const isSeen = this.seenFlights.get(flight.id) === flight.sentAt;
-      if (isSeen || !isHandMessage(flight, this.hands)) continue;
+      if (isSeen || !servesUserOperation(flight, this.userOperationIds)) continue;
       this.seenFlights.set(flight.id, flight.sentAt);
-      this.hand.add(flight.sentAt);
-      this.hand.add(flight.death?.at ?? flight.dueAt);
+      this.userMoments.add(flight.sentAt);
+      this.userMoments.add(flight.death?.at ?? flight.dueAt);
     }
   }
 }

@@ -1,11 +1,10 @@
-/** What the inspector is told: every replica of the service on screen, from the inside. */
 import type { OperationId, OperationRecord, Simulation } from '../../engine/index.ts';
-import type { Inspection } from './slice-types.ts';
+import type { ServiceInspection } from './slice-types.ts';
 
-/** The inspection at the simulation's own time. Reads, changes nothing. */
-export function takeInspection(simulation: Simulation): Inspection {
+/** Snapshots the replicas' internal state at the simulation's current time, without side effects. */
+export function takeInspection(simulation: Simulation): ServiceInspection {
   const replicas = simulation.replicas
-    // The screen is about the first service.
+    // The inspector shows only the first service.
     .filter(({ service }) => service === 0)
     .map(({ slot, host, up, synced }) => ({
       host: simulation.scenario.hosts[host]?.id ?? '',

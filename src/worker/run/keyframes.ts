@@ -1,7 +1,6 @@
 /**
- * Copies of a simulation along its time, so that seeking replays little. Spacing is counted in
- * events and follows what an event and a copy cost on this machine; too many are thinned out, so
- * that memory stays bounded. None of this can change the run: a copy is a copy.
+ * Periodic clones of a simulation, so that seeking replays little. Spacing is counted in events and adapts to the
+ * measured cost of events and clones. Keyframes are thinned to bound memory. They never affect the run's outcome.
  */
 import type { Micros, Simulation } from '../../engine/index.ts';
 
@@ -11,94 +10,99 @@ interface Keyframe {
   readonly simulation: Simulation;
 }
 
-const MOST_KEPT = 48;
-const FEWEST_KEPT = 6;
-/** Beyond so many operations the history needs their memory: a copy takes as much as some 5,000 more. */
-const ROOMY = 90_000;
-const OPERATIONS_A_COPY = 5000;
-/** Replaying from a keyframe to any moment before the next should take about this long. */
+const MAX_KEYFRAMES = 48;
+const MIN_KEYFRAMES = 6;
+/** Beyond this many operations, keep fewer keyframes: each uses as much memory as about 5,000 operations. */
+const LARGE_HISTORY = 90_000;
+const OPERATIONS_PER_CLONE = 5000;
+/** Target wall time for replaying from one keyframe to the next. */
 const REPLAY_MS = 4;
 /**
- * Making a copy may take at most this share of the events between two copies. What both then share is
- * copied once more as the run goes on, which costs twice as much again.
+ * Maximum cost of a clone, as a fraction of the time spent simulating between two clones. Later copy-on-write of
+ * their shared state costs twice as much again.
  */
-const COPY_SHARE = 0.0125;
+const CLONE_SHARE = 0.0125;
 const SPACING_MIN = 200;
 const SPACING_MAX = 20_000;
 
 export class Keyframes {
-  /** By time. The first is the run's beginning and stays. */
-  private kept: Keyframe[];
+  /** Keyframes in time order. The first is the run's start and is never dropped. */
+  private keyframes: Keyframe[];
   private eventMs = 0;
-  /** Of all that was simulated. */
+  /** Events and wall time over everything simulated so far. */
   private readonly total = { events: 0, ms: 0 };
   private copyMs = 0;
 
   constructor(beginning: Simulation) {
-    this.kept = [{ time: beginning.now, events: beginning.events, simulation: beginning.clone() }];
+    this.keyframes = [
+      { time: beginning.now, events: beginning.events, simulation: beginning.clone() },
+    ];
   }
 
   get times(): readonly Micros[] {
-    return this.kept.map((keyframe) => keyframe.time);
+    return this.keyframes.map((keyframe) => keyframe.time);
   }
 
-  /** Takes note of what simulating cost here; both in wall milliseconds. */
+  /** Records that simulating `events` events took `ms` wall milliseconds. */
   measured(events: number, ms: number): void {
     if (events > 0) this.eventMs += (ms / events - this.eventMs) * 0.2;
     this.total.events += events;
     this.total.ms += ms;
   }
 
-  /** What simulating so many events takes here, in wall milliseconds. */
+  /** Estimates the wall milliseconds needed to simulate this many events. */
   costOf(events: number): number {
     const { total } = this;
     return (total.ms / Math.max(1, total.events)) * events;
   }
 
-  /** Copies `simulation` if it has gone far enough past the last copy; returns the wall time after. */
+  /** Adds a keyframe if `simulation` is far enough past the last one. Returns the wall time afterwards. */
   offer(simulation: Simulation, beforeMs: number, wallMs: () => number): number {
-    const last = this.kept.at(-1);
+    const last = this.keyframes.at(-1);
     if (!last || simulation.now <= last.time) return beforeMs;
     if (simulation.events - last.events < this.spacing()) return beforeMs;
     const copy = simulation.clone();
     const afterMs = wallMs();
     this.copyMs += (afterMs - beforeMs - this.copyMs) * 0.5;
-    this.kept.push({ time: simulation.now, events: simulation.events, simulation: copy });
-    const most = MOST_KEPT - Math.max(0, simulation.operations.length - ROOMY) / OPERATIONS_A_COPY;
-    while (this.kept.length > Math.max(FEWEST_KEPT, most)) this.thin();
+    this.keyframes.push({ time: simulation.now, events: simulation.events, simulation: copy });
+    const most =
+      MAX_KEYFRAMES -
+      Math.max(0, simulation.operations.length - LARGE_HISTORY) / OPERATIONS_PER_CLONE;
+    while (this.keyframes.length > Math.max(MIN_KEYFRAMES, most)) this.thin();
     return afterMs;
   }
 
-  /** The latest keyframe at or before `time`, not to be run: clone it. */
+  /** Returns the latest keyframe at or before `time`. Clone it before running it. */
   before(time: Micros): Simulation {
-    const found = this.kept.findLast((keyframe) => keyframe.time <= time) ?? this.kept[0];
+    const found = this.keyframes.findLast((keyframe) => keyframe.time <= time) ?? this.keyframes[0];
     if (!found) throw new Error('the first keyframe is never dropped');
     return found.simulation;
   }
 
-  /** Forgets everything after `time`. */
   dropAfter(time: Micros): void {
-    this.kept = this.kept.filter((keyframe, index) => index === 0 || keyframe.time <= time);
+    this.keyframes = this.keyframes.filter(
+      (keyframe, index) => index === 0 || keyframe.time <= time,
+    );
   }
 
   private spacing(): number {
     if (this.eventMs <= 0) return SPACING_MAX;
-    const events = Math.max(REPLAY_MS, this.copyMs / COPY_SHARE) / this.eventMs;
-    // Those of a long run would soon be thinned out, stood they closer: a copy for nothing.
-    const kept = (2 * (this.kept.at(-1)?.events ?? 0)) / MOST_KEPT;
-    return Math.min(SPACING_MAX, Math.max(SPACING_MIN, kept, Math.round(events)));
+    const events = Math.max(REPLAY_MS, this.copyMs / CLONE_SHARE) / this.eventMs;
+    // In a long run, widen the spacing: closer keyframes would soon be thinned out again.
+    const longRunSpacing = (2 * (this.keyframes.at(-1)?.events ?? 0)) / MAX_KEYFRAMES;
+    return Math.min(SPACING_MAX, Math.max(SPACING_MIN, longRunSpacing, Math.round(events)));
   }
 
-  /** Drops the keyframe whose neighbours stand closest: no moment is far from one. */
+  /** Drops the keyframe whose removal leaves the smallest gap. */
   private thin(): void {
     let drop = 1;
     let best = Infinity;
-    for (let i = 1; i < this.kept.length - 1; i++) {
-      const [left, right] = [this.kept[i - 1], this.kept[i + 1]];
+    for (let i = 1; i < this.keyframes.length - 1; i++) {
+      const [left, right] = [this.keyframes[i - 1], this.keyframes[i + 1]];
       if (!left || !right) continue;
       const gap = right.events - left.events;
       if (gap < best) [best, drop] = [gap, i];
     }
-    this.kept.splice(drop, 1);
+    this.keyframes.splice(drop, 1);
   }
 }

@@ -1,35 +1,38 @@
 /**
- * What stands between the page and `serve`: a run on the opening's stage under Raft is simulated at
- * once; for any other, the schema that judges it, Dynamo and the other stages are fetched first. Until
- * they have come or failed, what the page says waits in its order; so it does behind a hand that switches
- * the rule in mid-run. The first hand that breaks something has them fetched ahead: the other rule is likely
- * to be asked for next.
+ * Lazy-loads the full engine in front of `serve`. A Raft run on the opening's topology starts at once; any other
+ * run, or a mid-run mode switch, first loads the validation schema, Dynamo and the other topologies, and messages
+ * queue in order meanwhile. The first injected fault triggers a prefetch, since a mode change is likely next.
  */
-import { composeSimulation, needsWhole, plainParts, plainRaft } from '../../engine/index.ts';
+import {
+  composeSimulation,
+  interventionNeedsFullEngine,
+  plainParts,
+  plainRaft,
+} from '../../engine/index.ts';
 import type { Run, Simulation } from '../../engine/index.ts';
 import type { FromWorker, ToWorker } from './messages.ts';
 import { serve } from './serve.ts';
 import type { ServePorts } from './serve.ts';
 
-type Judged = (run: Run) => Simulation;
+type CreateSimulation = (run: Run) => Simulation;
 
 export interface MailboxPorts extends Omit<ServePorts, 'createSimulation'> {
-  /** Fetches what simulates any run; asked again by the next load after it failed. */
-  readonly fetchJudged: () => Promise<Judged>;
+  /** Loads the full engine's `createSimulation`. Called again by the next load if it fails. */
+  readonly fetchJudged: () => Promise<CreateSimulation>;
 }
 
 /** Returns the handler for messages from the page. */
 export function openMailbox(ports: MailboxPorts): (message: ToWorker) => void {
-  let judged: Judged | null = null;
-  /** Messages that came during the fetch; null = there is none. */
+  let fullEngine: CreateSimulation | null = null;
+  /** Messages queued during a fetch, or null if no fetch is in progress. */
   let waiting: ToWorker[] | null = null;
   const post = (message: FromWorker): void => ports.post(message, []);
 
-  const hear = serve({
+  const handle = serve({
     ...ports,
     createSimulation: (run) => {
-      // The whole engine simulates a plain run alike, and whatever hands may yet do to it.
-      if (judged) return judged(run);
+      // Prefer the full engine: it gives the same results for a plain run and supports all later interventions.
+      if (fullEngine) return fullEngine(run);
       const scenario = plainRaft(run);
       if (!scenario) throw new Error('this run needs more of the engine than is here');
       return composeSimulation(run, scenario, plainParts);
@@ -43,30 +46,30 @@ export function openMailbox(ports: MailboxPorts): (message: ToWorker) => void {
     post({ type: 'fetching', runId });
     let failure = '';
     try {
-      judged = await ports.fetchJudged();
+      fullEngine = await ports.fetchJudged();
     } catch (error) {
       failure = String(error);
     }
     waiting = null;
-    if (judged) hear(message);
+    if (fullEngine) handle(message);
     else post({ type: 'trouble', runId, why: 'notFetched', detail: failure });
     for (const later of behind) take(later);
   };
 
   const fetchAhead = async (): Promise<void> => {
     try {
-      judged = await ports.fetchJudged();
+      fullEngine = await ports.fetchJudged();
     } catch {
-      // The run that needs it will ask again, and tell.
+      // Ignore the error. A run that needs the engine will retry and report it.
     }
   };
 
   const take = (message: ToWorker): void => {
     if (waiting) waiting.push(message);
-    else if (!judged && needsMore(message)) void fetchFor(message);
+    else if (!fullEngine && needsMore(message)) void fetchFor(message);
     else {
-      if (!judged && breaksSomething(message)) void fetchAhead();
-      hear(message);
+      if (!fullEngine && breaksSomething(message)) void fetchAhead();
+      handle(message);
     }
   };
   return take;
@@ -77,15 +80,21 @@ const breaksSomething = (message: ToWorker): boolean =>
 
 function needsMore(message: ToWorker): boolean {
   if (message.type === 'load') {
-    // What was undone may be done again.
-    return message.tape.undone.flat().some(needsWhole) || needsJudging(message.tape.run);
+    // Undone interventions count too, because they may be redone.
+    return (
+      message.tape.undone.flat().some(interventionNeedsFullEngine) ||
+      needsFullEngine(message.tape.run)
+    );
   }
-  if (message.type === 'adopt') return message.interventions.some(needsWhole);
-  return message.type === 'act' && message.hands.some(needsWhole);
+  if (message.type === 'adopt') return message.interventions.some(interventionNeedsFullEngine);
+  return message.type === 'act' && message.hands.some(interventionNeedsFullEngine);
 }
 
-/** What even this look throws is thrown again, and told, where the run is hosted. */
-function needsJudging(run: Run): boolean {
+/**
+ * True if a run needs the full engine. Errors are swallowed here; they recur and are reported when the run is
+ * hosted.
+ */
+function needsFullEngine(run: Run): boolean {
   try {
     return plainRaft(run) === null;
   } catch {

@@ -1,41 +1,41 @@
 /**
- * What the page and a worker say to each other. Every message carries the run it is about; answers
- * carry the number of the question. The page owns the playhead, the worker owns the simulation.
+ * Messages between the page and the engine worker. Each names its run, and replies echo the request's number. The
+ * page owns the playhead; the worker owns the simulation.
  */
 import type {
-  ChronicleLine,
+  LogEvent,
   Intervention,
   Micros,
-  Refusal,
+  InterventionRefusal,
   Run,
   Scenario,
 } from '../../engine/index.ts';
 import type { CaseGroup } from '../../engine/internal.ts';
 import type { Differences } from './differences.ts';
-import type { Branch, Inspection, Slice } from './slice-types.ts';
-import type { FeedNews } from './feed-news.ts';
+import type { Branch, ServiceInspection, RunSummary } from './slice-types.ts';
+import type { FeedDelta } from './feed-delta.ts';
 import type { Metrics } from './metrics.ts';
-import type { SliceNews } from './slice-news.ts';
+import type { SliceDelta } from './slice-delta.ts';
 import type { StepKind, Stride } from './steps.ts';
 
-/** Names a hosted run; an experiment holds one to three. */
+/** Identifies a hosted run. An experiment has one to three. */
 export type RunId = number;
-/** The run as an understudy hosts it, until it is loaded under a number of its own. */
-export const UNDERSTUDY: RunId = -1;
+/** The id under which a standby worker hosts a run, until the run is loaded under its own id. */
+export const STANDBY_RUN_ID: RunId = -1;
 
-/** Everything needed to host a run again (after a reload or the death of a worker). */
-export interface Tape {
+/** Everything needed to restore a run after a reload or a worker crash. */
+export interface RunCheckpoint {
   readonly run: Run;
   readonly playhead: Micros;
-  /** Latest instant ever shown. */
+  /** The latest time shown so far. */
   readonly frontier: Micros;
   readonly branches: readonly Branch[];
-  /** Interventions taken back by undo, newest last; those that it took back as one are one again. */
+  /** Interventions removed by undo, newest last, grouped so that each group is redone together. */
   readonly undone: readonly (readonly Intervention[])[];
 }
 
-/** An intervention before its moment is known: a hand acts on the frame it sees. */
-export type Hand = Intervention extends infer I
+/** An intervention without its time, which comes from the frame that the user acted on. */
+export type UntimedIntervention = Intervention extends infer I
   ? I extends Intervention
     ? Omit<I, 'at'>
     : never
@@ -43,14 +43,18 @@ export type Hand = Intervention extends infer I
 
 export type ToWorker =
   /**
-   * Starts hosting, or replaces what this id hosted. The run `from`, by default the understudy's, ends; what
-   * was simulated and told of it stays where it is the same.
+   * Starts hosting a run, replacing any with this id. Ends run `from` (by default the standby's) and reuses its
+   * simulation and delta state where they match.
    */
-  | { readonly type: 'load'; readonly runId: RunId; readonly tape: Tape; readonly from?: RunId }
+  | {
+      readonly type: 'load';
+      readonly runId: RunId;
+      readonly tape: RunCheckpoint;
+      readonly from?: RunId;
+    }
   /**
-   * Asks for the frame at `time`, or the latest before it where the run is not simulated so far;
-   * `sought`: for this very one, and until it can be had only how far the way has led. `spare` is a
-   * block handed back for reuse.
+   * Requests the frame at `time`, or the latest simulated one before it. With `sought`, only that exact frame is
+   * wanted and progress is reported until then. `spare` is a buffer returned for reuse.
    */
   | {
       readonly type: 'frame';
@@ -59,26 +63,26 @@ export type ToWorker =
       readonly sought: boolean;
       readonly spare: Float64Array | null;
     }
-  /** Simulates up to `time`, for a moment, and tells how far that led. */
+  /** Simulates towards `time` for one time budget, and reports how far it got. */
   | { readonly type: 'follow'; readonly runId: RunId; readonly time: Micros }
   | {
       readonly type: 'act';
       readonly runId: RunId;
       readonly question: number;
       readonly time: Micros;
-      /** Made at one moment, and taken back together. */
-      readonly hands: readonly Hand[];
+      /** Interventions applied at the same time and undone together. */
+      readonly hands: readonly UntimedIntervention[];
     }
   | {
-      /** `mend`: ends everything that is broken at that moment, as one act. */
+      /** `mend` repairs all faults active at `time`, as one undoable step. */
       readonly type: 'undo' | 'redo' | 'mend';
       readonly runId: RunId;
       readonly question: number;
       readonly time: Micros;
     }
   /**
-   * What hands did is this from now on, judged by nobody: another run of the experiment took it, and
-   * under another rule the same hand may change nothing.
+   * Replaces the run's interventions with another run's, without validation: in a different mode, some may have no
+   * effect.
    */
   | {
       readonly type: 'adopt';
@@ -87,37 +91,37 @@ export type ToWorker =
       readonly time: Micros;
       readonly interventions: readonly Intervention[];
     }
-  /** The feed was opened or closed: frames bring it along while it is open. */
+  /** Says whether the event log is open. While it is, frames include its lines. */
   | { readonly type: 'watch'; readonly runId: RunId; readonly open: boolean }
-  /** The same for what is inside the replicas. */
+  /** Says whether the inspector is open. While it is, frames include the replicas' internal state. */
   | { readonly type: 'inspect'; readonly runId: RunId; readonly open: boolean }
-  /** What signs, phones and the verdict are about; nothing of the run changes. */
+  /** Sets the service and key that value labels, phones and the verdict show. Does not change the run. */
   | { readonly type: 'look-at'; readonly runId: RunId; readonly shown: Scenario['shown'] | null }
-  /** Other names for the futures that were left, or fewer of them. */
+  /** Replaces the list of branches, after one was renamed or removed. */
   | { readonly type: 'branches'; readonly runId: RunId; readonly branches: readonly Branch[] }
-  /** A question beyond the moment on screen; a newer one of its kind takes its place. */
-  | { readonly type: 'study'; readonly runId: RunId; readonly study: Study }
-  /** `rest`: kept as it is, and nothing simulated, until it is wanted again (`resume`) or dropped. */
+  /** A query about the run beyond the current frame. A newer query of the same kind replaces it. */
+  | { readonly type: 'study'; readonly runId: RunId; readonly study: RunQuery }
+  /** `rest` pauses simulation of the run and keeps its state, until `resume` or `drop`. */
   | { readonly type: 'rest' | 'resume' | 'drop'; readonly runId: RunId };
 
-/** What the time machine asks of the run on screen. */
-export type Study =
-  /** How much happened between each of these moments and the next; ascending. */
+/** A query from the timeline about the current run. */
+export type RunQuery =
+  /** Counts the events between consecutive `edges`, which must be ascending. */
   | { readonly kind: 'marks'; readonly edges: readonly Micros[] }
-  /** The next moment of that kind after `from`, or the last one before it. */
+  /** Finds the next or previous event of a kind, starting at `from`. */
   | {
       readonly kind: 'step';
-      /** Comes back with the answer. */
+      /** Request number, echoed in the reply. */
       readonly question: number;
       readonly by: Stride;
       readonly from: Micros;
       readonly direction: 1 | -1;
     }
-  /** The step that is looked for is not wanted any more. */
+  /** Cancels the pending step query. */
   | { readonly kind: 'no-step' }
   /** Each reading is given as its JSON; that of `{casesOf: reading}` asks for its cases. */
   | { readonly kind: 'readings'; readonly time: Micros; readonly readings: readonly string[] }
-  /** How the run differs at `time` from the branch of this id, whose run is `run`. */
+  /** Compares the current run at `time` with a branch, given by its id and run. */
   | {
       readonly kind: 'differ';
       readonly branch: number;
@@ -125,36 +129,36 @@ export type Study =
       readonly time: Micros;
     };
 
-/** How much happened when. */
-export interface Marks {
-  /** The moments that part the columns: one more than there are counts. */
+/** Event counts per timeline column. */
+export interface TimelineCounts {
+  /** The times at the column boundaries: one more than there are counts. */
   readonly edges: readonly Micros[];
-  /** Told up to here: what has not been shown yet, or is not simulated, is nobody's to know. */
+  /** Counts cover only up to this time: later events have not been shown or simulated yet. */
   readonly known: Micros;
   readonly counts: Readonly<Record<StepKind, readonly number[]>>;
 }
 
-/** Where a step leads, and what happened at that very moment; null = there is no further one. */
+/** The result of a timeline step: the time reached and its events. `at` is null if there is no further step. */
 export interface Stepped {
   readonly by: Stride;
   readonly direction: 1 | -1;
   readonly at: Micros | null;
-  readonly lines: readonly ChronicleLine[];
+  readonly lines: readonly LogEvent[];
   /**
-   * Where a story that is told ends, if there is no further step: at the beginning of the run, or once no
-   * copy's number changes by itself any more. Null for all else.
+   * Where a narrated walk-through ends if there is no further step: the run's start, or the time after which no
+   * replica's value changes by itself. Otherwise null.
    */
   readonly end: Micros | null;
 }
 
-/** The run on screen (`here`) beside a branch (`there`), both at `time`. */
+/** The current run (`here`) compared with a branch (`there`), both at `time`. */
 export interface Comparison extends Differences {
   readonly branch: number;
   readonly time: Micros;
 }
 
-export type Found =
-  | ({ readonly kind: 'marks' } & Marks)
+export type RunQueryResult =
+  | ({ readonly kind: 'marks' } & TimelineCounts)
   | ({ readonly kind: 'step'; readonly question: number } & Stepped)
   | ({ readonly kind: 'differ' } & Comparison)
   | {
@@ -162,51 +166,51 @@ export type Found =
       readonly values: Readonly<Record<string, number | null>>;
       readonly cases: Readonly<Record<string, readonly CaseGroup[]>>;
     }
-  /** The other run cannot be simulated, or what answers could not be fetched. */
-  | { readonly kind: 'failed'; readonly of: Study['kind']; readonly detail: string };
+  /** The other run could not be simulated, or the query code failed to load. */
+  | { readonly kind: 'failed'; readonly of: RunQuery['kind']; readonly detail: string };
 
-/** What the future already simulated holds; Auto speed reads it, nothing else does. */
+/** A summary of what is simulated ahead of the playhead. Used only by Auto speed. */
 export interface Outlook {
   /** How far the run is simulated. */
   readonly until: Micros;
-  /** An operation made by hand is open now. */
+  /** True if a user operation is in progress. */
   readonly handOpen: boolean;
-  /** A message of such an operation is on its way now. */
+  /** True if a message of a user operation is in flight. */
   readonly handMoves: boolean;
-  /** The next instant at which something worth seeing starts or ends; null: nothing in sight. */
+  /** The next time at which something worth watching starts or ends, or null if none is known. */
   readonly nextMoment: Micros | null;
-  /** The next of these that belongs to an operation made by hand. */
+  /** The next such time that belongs to a user operation, or null. */
   readonly nextHand: Micros | null;
 }
 
-/** A moment of a run, as its host tells it. */
+/** The result of `RunHost.frame`: the run's state at one time. */
 export interface FrameAnswer {
   readonly block: Float64Array;
-  readonly slice: Slice | null;
-  /** What the feed and the inspector show, while they are open and when it is news. */
-  readonly feed: readonly ChronicleLine[] | null;
-  readonly inside: Inspection | null;
-  /** The last slice sent still says what is so at this frame, and so does all that is watched. */
+  readonly slice: RunSummary | null;
+  /** Data for the event log and the inspector. Null unless the panel is open and its data is new. */
+  readonly feed: readonly LogEvent[] | null;
+  readonly inside: ServiceInspection | null;
+  /** True if the last run summary and all open panels' data are up to date for this frame. */
   readonly settled: boolean;
   readonly outlook: Outlook;
 }
 
-/** What an act, undo or redo did. `refusal` leaves everything as it was. */
+/** The result of an intervention, undo or redo. If `refusal` is set, nothing changed. */
 export interface Acted {
-  readonly refusal: Refusal | null;
-  readonly tape: Tape;
+  readonly refusal: InterventionRefusal | null;
+  readonly tape: RunCheckpoint;
 }
 
-/** Why a run is not there: simulating it threw, or what it needs did not come over the network. */
-export type Failure = 'broke' | 'notFetched';
+/** Why a run failed: the simulation threw, or code that it needs failed to load. */
+export type RunFailure = 'broke' | 'notFetched';
 
 /** What it would cost another worker to simulate the run as far as this one has. */
 export interface Cost {
-  /** Wall milliseconds, as estimated. */
+  /** Estimated wall time in milliseconds. */
   readonly ms: number;
-  /** Of its history: memory grows with them, by about a kilobyte each. */
+  /** Number of operations in the history. Each takes about a kilobyte of memory. */
   readonly operations: number;
-  /** How far that is. */
+  /** The simulated time reached. */
   readonly until: Micros;
 }
 
@@ -220,23 +224,23 @@ export type FromWorker =
       readonly type: 'frame';
       readonly runId: RunId;
       readonly block: Float64Array;
-      /** Only when something in it changed. */
-      readonly slice: SliceNews | null;
-      /** What an open feed and an open inspector show, when there is news; else null. */
-      readonly feed: FeedNews | null;
-      readonly inside: Inspection | null;
-      /** The last slice sent still says what is so at this frame, and so does all that is watched. */
+      /** The run summary's delta, or null if nothing changed. */
+      readonly slice: SliceDelta | null;
+      /** Data for the event log and the inspector. Null unless the panel is open and its data is new. */
+      readonly feed: FeedDelta | null;
+      readonly inside: ServiceInspection | null;
+      /** True if the last run summary and all open panels' data are up to date for this frame. */
       readonly settled: boolean;
       readonly outlook: Outlook;
       readonly cost: Cost;
     }
-  /** So far is the run simulated: the frame that is sought cannot be had yet, or none was wanted. */
+  /** Reports how far the run is simulated, when the sought frame is not ready yet or none was requested. */
   | {
       readonly type: 'reached';
       readonly runId: RunId;
       readonly time: Micros;
       readonly cost: Cost;
-      /** Of the run so far, several times a second on a long way. */
+      /** The run's metrics so far, sent several times a second during a long seek. */
       readonly metrics?: Metrics;
     }
   | {
@@ -245,13 +249,13 @@ export type FromWorker =
       readonly question: number;
       readonly acted: Acted;
     }
-  | { readonly type: 'found'; readonly runId: RunId; readonly found: Found }
-  /** What this run needs is being fetched: nothing else is answered until that is here, or failed. */
+  | { readonly type: 'found'; readonly runId: RunId; readonly found: RunQueryResult }
+  /** The worker is loading code for this run, and answers nothing else until that succeeds or fails. */
   | { readonly type: 'fetching'; readonly runId: RunId }
   /** The run cannot be hosted; `detail` names the field or the failure. */
   | {
       readonly type: 'trouble';
       readonly runId: RunId;
-      readonly why: Failure;
+      readonly why: RunFailure;
       readonly detail: string;
     };

@@ -1,4 +1,4 @@
-/** What the dashboard shows of a run: its figures and its series, without the history behind them. */
+/** The dashboard's data for a run: figures and time series, without the history. */
 import { namedPeriods } from '../../engine/index.ts';
 import type {
   Measures,
@@ -6,45 +6,45 @@ import type {
   NamedPeriod,
   NamedSide,
   Scenario,
-  Second,
+  SecondSummary,
   Simulation,
   Verdict,
 } from '../../engine/index.ts';
 import { patternsOf } from './groups.ts';
-import { measuredPart } from './looked.ts';
-import type { Group, Slice } from './slice-types.ts';
+import { measuredPart } from './focus.ts';
+import type { Group, RunSummary } from './slice-types.ts';
 import { soldOf } from './sold.ts';
-import type { Sold } from './sold.ts';
+import type { StockSales } from './sold.ts';
 
-/** With the pattern and colour that the map gives it. */
+/** A partition side with the fill pattern and colour that the map gives it. */
 export interface ShownSide extends NamedSide {
   readonly pattern: Group['pattern'];
 }
 
-/** More than one side: a partition. */
+/** A period of the run. More than one side means that the network was partitioned. */
 export interface ShownPeriod extends NamedPeriod {
   readonly sides: readonly ShownSide[];
 }
 
 export interface Metrics extends Pick<Measures, 'byPlace' | 'staleReads' | 'agree' | 'samples'> {
-  /** How far the run has come. */
+  /** The simulated time that these metrics describe. */
   readonly time: Micros;
-  /** From the start; the last one is in force. */
+  /** All periods since the start. The last is the current one. */
   readonly periods: readonly ShownPeriod[];
-  readonly seconds: readonly Second[];
+  readonly seconds: readonly SecondSummary[];
   readonly verdict: Verdict;
   readonly violations: number;
   readonly lostWrites: number;
   readonly writeLatency: Measures['latency']['write'];
   /** Live replicas that lack the newest version of some key. */
   readonly replicasBehind: number;
-  /** A stock that merges, of which more was sold than there was; else null. */
-  readonly oversold: Sold | null;
+  /** For a CRDT stock that was oversold, the amounts sold and available. Otherwise null. */
+  readonly oversold: StockSales | null;
 }
 
 export function shownPeriods(scenario: Scenario, periods: Measures['periods']): ShownPeriod[] {
   return namedPeriods(scenario, periods).map((period) => {
-    // The smallest first, as on the map.
+    // Order the sides smallest first, as on the map.
     const sides = [...patternsOf(scenario, period.sides)]
       .toReversed()
       .map(([side, pattern]) => ({ ...side, pattern }));
@@ -53,7 +53,7 @@ export function shownPeriods(scenario: Scenario, periods: Measures['periods']): 
 }
 
 type Source = Pick<
-  Slice,
+  RunSummary,
   'time' | 'periods' | 'seconds' | 'verdict' | 'violations' | 'lostWrites' | 'agree' | 'sold'
 >;
 type Meters = Pick<Measures, 'byPlace' | 'staleReads' | 'latency' | 'divergence' | 'samples'>;
@@ -74,16 +74,16 @@ const metricsFrom = (source: Source, meters: Meters): Metrics => ({
   oversold: source.sold && source.sold.paid > source.sold.had ? source.sold : null,
 });
 
-const known = new WeakMap<Slice, Metrics>();
+const known = new WeakMap<RunSummary, Metrics>();
 
-/** The same object for the same slice, so that it can be selected from the store. */
-export function metricsOf(slice: Slice): Metrics {
+/** Returns a run summary's metrics. Memoized, so that it can be used in a store selector. */
+export function metricsOf(slice: RunSummary): Metrics {
   let metrics = known.get(slice);
   if (!metrics) known.set(slice, (metrics = metricsFrom(slice, slice.meters)));
   return metrics;
 }
 
-/** Equal to those of the slice of that moment. `scenario` says what is looked at. */
+/** Computes the same metrics as `metricsOf`, directly from a simulation. `scenario` supplies the focus. */
 export function measureMetrics(simulation: Simulation, scenario = simulation.scenario): Metrics {
   const measures = simulation.measures(measuredPart(scenario));
   const periods = shownPeriods(scenario, measures.periods);

@@ -1,4 +1,4 @@
-/** How long somebody has known less than was confirmed by then; ours to know, not theirs. */
+/** Measures how stale a client's last seen value is. The simulator knows this; the client does not. */
 import { INITIAL } from '../../engine/index.ts';
 import type {
   Key,
@@ -8,46 +8,52 @@ import type {
   Value,
   VersionId,
 } from '../../engine/index.ts';
-import type { LookedAt } from './looked.ts';
+import type { Focus } from './focus.ts';
 import { livingVersions, missedBy } from './versions.ts';
 
-/** Null: not at all. `known`: what they were told last. */
+/** Returns how long `known`, the client's last seen value, has missed an acknowledged write. Null if it is current. */
 export function outOfDate(
   simulation: Simulation,
-  looked: Pick<LookedAt, 'service' | 'key' | 'merges'>,
+  focus: Pick<Focus, 'service' | 'key' | 'merges'>,
   known: Value,
-  toldAt: Micros,
+  seenAt: Micros,
 ): Micros | null {
-  const since = looked.merges
-    ? notMergedSince(simulation, looked, known)
-    : overwrittenSince(simulation, looked.key, known.id);
-  return since === null ? null : simulation.now - Math.min(simulation.now, Math.max(since, toldAt));
+  const since = focus.merges
+    ? notMergedSince(simulation, focus, known)
+    : overwrittenSince(simulation, focus.key, known.id);
+  return since === null ? null : simulation.now - Math.min(simulation.now, Math.max(since, seenAt));
 }
 
-/** What is merged has no ancestors to compare: what was confirmed is in it, or is not. */
+/**
+ * For merged values, which have no ancestry: returns when the first acknowledged update missing from `known`
+ * finished, or null.
+ */
 function notMergedSince(
   simulation: Simulation,
-  { service, key }: Pick<LookedAt, 'service' | 'key'>,
+  { service, key }: Pick<Focus, 'service' | 'key'>,
   known: Value,
 ): Micros | null {
-  const byCopy = new Map<number, OperationRecord[]>();
+  const byReplica = new Map<number, OperationRecord[]>();
   for (const one of simulation.history) {
     if (one.outcome !== 'ok' || one.op.f === 'read' || one.op.key !== key) continue;
     if (one.service !== service || !one.reply) continue;
-    const before = byCopy.get(one.replica);
+    const before = byReplica.get(one.replica);
     if (before) before.push(one);
-    else byCopy.set(one.replica, [one]);
+    else byReplica.set(one.replica, [one]);
   }
   const isMissed = ({ reply }: OperationRecord): boolean =>
     simulation.lacks(service, key, known, { ...reply, data: reply?.data ?? null });
-  const first = [...byCopy.values()]
-    // What came and went again leaves nothing to miss.
+  const first = [...byReplica.values()]
+    // Skip a replica if its latest value adds nothing, e.g. an item was added and then removed.
     .filter((made) => isMissed(made.at(-1)!))
     .map((made) => firstOf(made, isMissed));
   return first.length === 0 ? null : Math.min(...first.map(({ finishedAt }) => finishedAt));
 }
 
-/** A copy forgets nothing: from the first one that is missed on, all are up to the last. */
+/**
+ * Binary search for the first missed item. Valid because a replica's state only grows, so all later ones are
+ * missed too.
+ */
 function firstOf<T>(all: readonly T[], isMissed: (one: T) => boolean): T {
   let [from, to] = [0, all.length - 1];
   while (from < to) {
@@ -73,7 +79,10 @@ function overwrittenSince(simulation: Simulation, key: Key, known: VersionId): M
   );
 }
 
-/** What a version was made of. One that does not say so was made of all that was answered before it began. */
+/**
+ * Returns the operations that a version derives from. A blind write counts as deriving from all that finished
+ * before it began.
+ */
 function chainOf(simulation: Simulation, version: VersionId): OperationRecord[] {
   const chain: OperationRecord[] = [];
   for (let at = version; at !== INITIAL;) {

@@ -1,34 +1,33 @@
 /**
- * Operation records as numbers. A browser copies objects between threads field by field, names included: for a
- * minute of a crowd that takes several times as long, and on the page each record would have its own copy of
- * every word. What records have in common travels once, as a template.
+ * Packs operation records into a Float64Array. Structured cloning of a busy minute's records is several times
+ * slower, and duplicates every string on the page. Shared parts are sent once, as templates.
  */
 import { unboxed } from '../../engine/index.ts';
 import type { Operation, OperationRecord, Reply, Value } from '../../engine/index.ts';
 
-/** What is no number in a record: its service, its operation, its reply. */
+/** A record's non-numeric parts: its service, operation and reply. */
 type Part = string | Operation | Reply;
 /** A record and its position in the history. */
 type Item = readonly [number, OperationRecord];
 
 export interface Packed {
-  /** So many templates were sent before. */
+  /** Number of templates sent in earlier batches. */
   readonly known: number;
-  /** Kept by the receiver, and named by their index. A reply is without its numbers. */
+  /** New templates, which the receiver retains and which are referenced by index. Replies have their numbers zeroed. */
   readonly templates: readonly Part[];
-  /** For one record each, and named by -1, -2, ... */
+  /** Parts used by only one record, referenced as -1, -2, ... */
   readonly singles: readonly Part[];
   readonly numbers: Float64Array;
 }
 
-/** Of one record. */
+/** Number of array entries per record. */
 export const NUMBERS = 18;
 const ABSENT = NaN;
-/** Where nothing repeats, more templates would only take memory. */
+/** Caps the memory spent on templates when parts do not repeat. */
 const MOST_TEMPLATES = 20_000;
 const SOME_VALUE = { id: 0, data: 0 };
 
-/** Contents that are more than a number seldom repeat. */
+/** True if a reply holds only numbers. Other replies rarely repeat, so they are not templated. */
 const isPlain = ({ seen, is }: Reply): boolean =>
   is === undefined && seen?.is === undefined && seen?.mark === undefined;
 
@@ -40,7 +39,7 @@ function templateOf(reply: Reply): Reply {
 }
 
 export class Packer {
-  /** By their JSON. */
+  /** Template index by the part's JSON. */
   private readonly indices = new Map<string, number>();
 
   pack(items: readonly Item[]): Packed {
@@ -62,7 +61,7 @@ export class Packer {
     for (const [position, record] of items) {
       const { reply } = record;
       const plain = reply && isPlain(reply) ? reply : undefined;
-      // In the order in which `unpack` reads them.
+      // The order must match `unpack`.
       numbers[end++] = position;
       numbers[end++] = plain ? shared(templateOf(plain)) : reply ? single(reply) : ABSENT;
       numbers[end++] = plain?.seen?.id ?? ABSENT;
@@ -89,7 +88,7 @@ export class Packer {
 export class Unpacker {
   private readonly templates: Part[] = [];
 
-  /** Must be given all that a packer has packed, in order. A record's outcome is that of its reply. */
+  /** Must receive every batch from its packer, in order. A record's outcome is taken from its reply. */
   unpack({ known, templates: added, singles, numbers }: Packed): Item[] {
     const { templates } = this;
     templates.length = known;
@@ -105,7 +104,7 @@ export class Unpacker {
       if (index === undefined) return undefined;
       return index < 0 ? singles[-1 - index] : templates[index];
     };
-    // A version is seen by several.
+    // Share one object per version among the records that saw it.
     const values = new Map<number, Value>();
     const value = (): Value | undefined => {
       const id = maybe();

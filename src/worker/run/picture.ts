@@ -1,4 +1,4 @@
-/** From a simulation at one instant to the frame that painters draw. Reads, changes nothing. */
+/** Builds the frame that the map draws from a simulation's current state, without side effects. */
 import { isRelayed, sidesOf } from '../../engine/index.ts';
 import type {
   Flight,
@@ -13,45 +13,48 @@ import type {
 } from '../../engine/index.ts';
 import { messageKind } from './frame.ts';
 import type { FlightFrame, Frame, ReplicaFrame, Weight } from './frame.ts';
-import { lookedAt } from './looked.ts';
+import { focusOf } from './focus.ts';
 import { livingVersions, missedBy } from './versions.ts';
 
-/** A cross stays this long on the map (model time, so that seeking shows the same). */
+/** How long a dropped message's cross stays on the map. In simulated time, so that seeking is reproducible. */
 export const CROSS_STAYS: Micros = 1_500_000;
-/** A heartbeat's cross goes sooner: they would litter the cut. */
+/** Crosses of background messages such as heartbeats vanish sooner, or they would clutter the cut. */
 const BACKGROUND_CROSS_STAYS: Micros = 300_000;
 
-/** The key whose value signs and phones show. */
-export const shownKey = (scenario: Scenario): Key => lookedAt(scenario).key;
+/** Returns the key whose value the map and the phones show. */
+export const shownKey = (scenario: Scenario): Key => focusOf(scenario).key;
 
-/** Operations made by hand: by id, whatever their state. */
-export function handOperations(simulation: Simulation): Map<OperationId, OperationRecord> {
-  const hands = new Map<OperationId, OperationRecord>();
-  for (const record of simulation.hands) hands.set(record.id, record);
-  return hands;
+/** Returns all user-initiated operations by id, finished or not. */
+export function userOperationMap(simulation: Simulation): Map<OperationId, OperationRecord> {
+  const userOps = new Map<OperationId, OperationRecord>();
+  for (const record of simulation.hands) userOps.set(record.id, record);
+  return userOps;
 }
 
-/** Whether a message carries on an operation made by hand. */
-export function isHandMessage(flight: Flight, hands: { has(id: OperationId): boolean }): boolean {
-  return flight.serves !== 0 && hands.has(flight.serves);
+/** True if a message serves a user-initiated operation. */
+export function servesUserOperation(
+  flight: Flight,
+  userOps: { has(id: OperationId): boolean },
+): boolean {
+  return flight.serves !== 0 && userOps.has(flight.serves);
 }
 
-/** What carries the operation itself, rather than its copies and their receipts. */
+/** Message kinds that carry the operation's own reply, as opposed to replication and its acks. */
 const OWN_KINDS: ReadonlySet<string> = new Set(['reply', 'forward-reply', 'not-leader']);
 
-function weightOf(flight: Flight, hands: ReadonlyMap<OperationId, unknown>): Weight {
-  if (isHandMessage(flight, hands)) {
+function weightOf(flight: Flight, userOps: ReadonlyMap<OperationId, unknown>): Weight {
+  if (servesUserOperation(flight, userOps)) {
     return flight.messageClass === 'request' || OWN_KINDS.has(flight.kind) ? 'hero' : 'related';
   }
   return flight.messageClass === 'vote' ? 'related' : 'background';
 }
 
-/** The leg a message is on at `now`: waiting at a site counts as the start of the next one. */
+/** Returns the route leg that a message is on at `now`. Waiting at a site counts as the start of the next leg. */
 function legAt(route: readonly Leg[], now: Micros): Leg | undefined {
   return route.find((leg) => now < leg.exit) ?? route.at(-1);
 }
 
-/** Per mille from the leg's start, 0 before it begins. */
+/** Returns the progress along a leg in per mille; 0 before the leg begins. */
 function progress(leg: Leg, now: Micros): number {
   if (now <= leg.enter) return 0;
   if (now >= leg.exit) return 1000;
@@ -87,11 +90,11 @@ function positionOf(
 function flightFrame(
   flight: Flight,
   { now, replicas }: Simulation,
-  hands: ReadonlyMap<OperationId, unknown>,
+  userOps: ReadonlyMap<OperationId, unknown>,
 ): FlightFrame | null {
-  // It was lost, and its sender has not noticed yet.
+  // A lost message waiting for retransmission is not drawn.
   if (flight.sentAt > now) return null;
-  const weight = weightOf(flight, hands);
+  const weight = weightOf(flight, userOps);
   const { death } = flight;
   if (death && weight === 'background' && now - death.at > BACKGROUND_CROSS_STAYS) return null;
   const position = positionOf(flight, now);
@@ -118,23 +121,26 @@ function missingVersions(simulation: Simulation, key: Key): Misses {
   return ({ id }) => missedBy(simulation, id, living).length > 0;
 }
 
-/** By the values themselves, which stay the same from frame to frame: a long page takes time to merge. */
+/** Cache for `isLacking`, keyed by value identity, which is stable across frames. Merging a long text is slow. */
 const known = new WeakMap<Value, WeakMap<Value, boolean>>();
 
 function isLacking(value: Value, other: Value, lacks: (value: Value, other: Value) => boolean) {
   if (value.mark === other.mark && value.id === other.id) return false;
   const others = known.get(value) ?? new WeakMap<Value, boolean>();
   known.set(value, others);
-  const told = others.get(other) ?? lacks(value, other);
-  others.set(other, told);
-  return told;
+  const result = others.get(other) ?? lacks(value, other);
+  others.set(other, result);
+  return result;
 }
 
-/** What is merged is on its way all the time: only who is cut off from another copy has to miss something. */
+/**
+ * Staleness test for CRDTs. Updates are always in flight, so a replica counts as stale only if it lacks one from
+ * across a partition.
+ */
 function missingMerged(simulation: Simulation, scenario: Scenario): Misses {
   const cut = scenario.fibres.filter((_, fibre) => simulation.cuts[fibre]! >= 0);
   if (cut.length === 0) return () => false;
-  const { service, key } = lookedAt(scenario);
+  const { service, key } = focusOf(scenario);
   const lacks = (value: Value, other: Value) => simulation.lacks(service, key, value, other);
   const sides = sidesOf(
     scenario,
@@ -142,12 +148,12 @@ function missingMerged(simulation: Simulation, scenario: Scenario): Misses {
   );
   const sideOf = (host: number): number =>
     sides.findIndex(({ hosts }) => hosts.includes(scenario.hosts[host]!.id));
-  const copies = simulation.replicas.map(({ slot, host }) => ({
+  const replicaValues = simulation.replicas.map(({ slot, host }) => ({
     side: sideOf(host),
     held: simulation.held(slot, key),
   }));
   return (value, host) =>
-    copies.some(
+    replicaValues.some(
       ({ side, held }) =>
         side !== sideOf(host) && held !== undefined && isLacking(value, held, lacks),
     );
@@ -155,7 +161,7 @@ function missingMerged(simulation: Simulation, scenario: Scenario): Misses {
 
 function replicaFrames(simulation: Simulation, scenario: Scenario): ReplicaFrame[] {
   const { hosts } = scenario;
-  const { service, key, merges } = lookedAt(scenario);
+  const { service, key, merges } = focusOf(scenario);
   const misses = merges ? missingMerged(simulation, scenario) : missingVersions(simulation, key);
   const keepers = new Set(simulation.keepers(service, key));
   return simulation.replicas.map(({ slot, host, up, paused }) => {
@@ -166,7 +172,7 @@ function replicaFrames(simulation: Simulation, scenario: Scenario): ReplicaFrame
       up,
       paused,
       role: facts?.role ?? 'member',
-      // Only a leader's is shown: a candidate's would redraw the signs with every election.
+      // Report only a leader's term: a candidate's would re-render the value labels on every election.
       term: facts?.role === 'leader' ? facts.term : 0,
       value: value?.data ?? null,
       stale: value !== undefined && misses(value, host),
@@ -174,15 +180,15 @@ function replicaFrames(simulation: Simulation, scenario: Scenario): ReplicaFrame
   });
 }
 
-/** The frame at the simulation's own time. `scenario` says what is looked at. */
+/** Returns the frame at the simulation's current time. `scenario` supplies the focus. */
 export function takePicture(
   simulation: Simulation,
   scenario: Scenario = simulation.scenario,
 ): Frame {
-  const hands = handOperations(simulation);
+  const userOps = userOperationMap(simulation);
   const flights: FlightFrame[] = [];
   for (const flight of simulation.flights(CROSS_STAYS)) {
-    const drawn = flightFrame(flight, simulation, hands);
+    const drawn = flightFrame(flight, simulation, userOps);
     if (drawn) flights.push(drawn);
   }
   return {

@@ -1,31 +1,32 @@
-/** Which replicas must refuse, because those that are up and on their side of a partition are no quorum. */
+/** Finds the replicas that must refuse requests because the live replicas on their side form no quorum. */
 import type { Scenario, Simulation } from '../../engine/index.ts';
-import { canDecide, mistakesIn } from './groups.ts';
-import { lookedAt } from './looked.ts';
-import type { Group, Slice } from './slice-types.ts';
+import { hasVoterMajority, enabledBugs } from './groups.ts';
+import { focusOf } from './focus.ts';
+import type { Group, RunSummary } from './slice-types.ts';
 
 export function refusingIn(
   simulation: Simulation,
   scenario: Scenario,
   groups: readonly Group[],
-): Pick<Slice, 'refusing'> {
-  const { service, key, settings } = lookedAt(scenario);
+): Pick<RunSummary, 'refusing'> {
+  const { service, key, settings } = focusOf(scenario);
   const silent = new Set(
     simulation.replicas
       .filter(({ up, paused }) => !up || paused)
       .map(({ host }) => scenario.hosts[host]!.id),
   );
   // A protocol with an injected bug may well answer without a quorum.
-  if ((groups.length < 2 && silent.size === 0) || mistakesIn(scenario).length > 0) return {};
+  if ((groups.length < 2 && silent.size === 0) || enabledBugs(scenario).length > 0) return {};
   const refusing: Record<string, 'all' | 'writes'> = {};
   for (const { hosts } of groups) {
     const live = settings.hosts.filter((host) => hosts.includes(host) && !silent.has(host));
     if (live.length === 0) continue;
     const powers = simulation.powers(service, key, live);
-    const decides = powers === null && canDecide(simulation.deciders(service, key, live), live);
+    const decides =
+      powers === null && hasVoterMajority(simulation.deciders(service, key, live), live);
     for (const [index, host] of live.entries()) {
       const { read, write } = powers?.[index] ?? { read: decides, write: decides };
-      // A payment reads before it writes.
+      // A payment reads before it writes, so without a read quorum everything is refused.
       if (!read) refusing[host] = 'all';
       else if (!write) refusing[host] = 'writes';
     }

@@ -1,33 +1,37 @@
 /**
- * Owns one run: simulates ahead of the playhead, answers frames at any moment, and keeps the tape of
- * what hands did. No messages and no clock of its own, so it runs in Node as in a worker.
+ * Hosts one run: simulates ahead of the playhead, produces frames for any time, and records interventions. It has
+ * no messaging or clock of its own, so it also runs in Node.
  *
- * Two simulations of the same run: `shown` stands at the last frame, `scout` runs ahead and leaves
- * keyframes behind. Hands are fed at their moment, never scheduled, so a keyframe holds no future.
+ * It keeps two simulations: `shown` is at the last frame, and `scout` runs ahead and leaves keyframes.
+ * Interventions are applied when their time comes, never scheduled, so keyframes contain no future ones.
  */
-import { isSameButHands, needsWhole, sameUntil } from '../../engine/index.ts';
+import {
+  isSameExceptInterventions,
+  interventionNeedsFullEngine,
+  sameUntil,
+} from '../../engine/index.ts';
 import type {
   Intervention,
   Micros,
-  Refusal,
+  InterventionRefusal,
   Run,
   Scenario,
   Simulation,
 } from '../../engine/index.ts';
-import { AHEAD, advance } from './advance.ts';
-import { endedBy, leave } from './branches.ts';
+import { AHEAD, advanceSimulation } from './advance.ts';
+import { endedBy, saveBranch } from './branches.ts';
 import { encodeFrame } from './frame.ts';
 import { Horizon } from './horizon.ts';
 import { takeInspection } from './inspection.ts';
 import { Keyframes } from './keyframes.ts';
-import { Look } from './look.ts';
-import { lookingAt } from './looked.ts';
-import { mends } from './mend.ts';
-import type { Acted, Cost, FrameAnswer, Hand, Tape } from './messages.ts';
+import { PanelSampler } from './panel-sampler.ts';
+import { withFocus } from './focus.ts';
+import { repairInterventions } from './repair-all.ts';
+import type { Acted, Cost, FrameAnswer, UntimedIntervention, RunCheckpoint } from './messages.ts';
 import { takePicture } from './picture.ts';
-import { SliceTurns } from './slice-turns.ts';
+import { SliceThrottle } from './slice-throttle.ts';
 import type { Branch } from './slice-types.ts';
-import { togetherWith } from './together.ts';
+import { lastUndoGroup } from './undo-group.ts';
 
 export interface HostPorts {
   readonly createSimulation: (run: Run) => Simulation;
@@ -35,40 +39,40 @@ export interface HostPorts {
   readonly wallMs: () => number;
 }
 
-/** The scout looks round this often: shorter than any hop, so that no message slips by unseen. */
+/** Step size of the look-ahead simulation: shorter than any network hop, so that no message is missed. */
 export const STRIDE: Micros = 5_000;
-/** The screen may want so much at once, should somebody hurry. */
+/** Simulated time ahead of the playhead that is computed urgently, in case playback speeds up. */
 const SOON: Micros = 1_000_000;
-/** What lies beyond takes this share of the time: frames, and runs beside, need the processors more. */
-const AT_LEISURE = 0.25;
-/** Nearer keyframes are reached sooner by simulating than by copying one. */
-const WORTH_A_COPY: Micros = 500_000;
-/** Fewer operations take less memory than is worth a copy. */
+/** Fraction of the time budget for simulating beyond SOON, since frames and compared runs need the CPU more. */
+const BACKGROUND_SHARE = 0.25;
+/** Within this distance, simulating forward is faster than cloning a keyframe. */
+const WORTH_A_CLONE: Micros = 500_000;
+/** Re-cloning a keyframe to share its history saves enough memory only above this many operations. */
 const WORTH_SHARING = 5000;
 
 export class RunHost {
   private readonly ports: HostPorts;
   private run: Run;
   branches: readonly Branch[];
-  private undone: Tape['undone'];
+  private undone: RunCheckpoint['undone'];
   private frontier: Micros;
-  /** From where this future has been on screen. */
+  /** The time from which the current branch has been shown. */
   private begunAt: Micros;
   private playhead: Micros;
   private shown: Simulation;
-  /** So many operations had the keyframe that `shown` was copied from last. */
+  /** Operation count of the keyframe that `shown` was last cloned from. */
   private shared = 0;
   private scout: Simulation;
   private keyframes: Keyframes;
   private readonly horizon = new Horizon();
-  private readonly feed = new Look((simulation) => simulation.chronicle);
-  private readonly inside = new Look(takeInspection);
-  private slices = new SliceTurns();
-  /** What the page looks at, where it is not what the scenario says. */
-  private looked: Scenario['shown'] | null = null;
+  private readonly feed = new PanelSampler((simulation) => simulation.chronicle);
+  private readonly inside = new PanelSampler(takeInspection);
+  private slices = new SliceThrottle();
+  /** The page's focus, if it overrides the scenario's. */
+  private focus: Scenario['shown'] | null = null;
 
   /** Throws what `createSimulation` throws for a run that cannot be simulated. */
-  constructor(tape: Tape, ports: HostPorts) {
+  constructor(tape: RunCheckpoint, ports: HostPorts) {
     this.ports = ports;
     this.run = tape.run;
     this.branches = tape.branches;
@@ -86,12 +90,12 @@ export class RunHost {
     return this.shown.scenario;
   }
 
-  get tape(): Tape {
+  get tape(): RunCheckpoint {
     const { run, playhead, frontier, branches, undone } = this;
     return { run, playhead, frontier, branches, undone };
   }
 
-  /** The run as far as it is simulated: to be read or cloned, never to be run. */
+  /** The look-ahead simulation. Read or clone it, but never run it. */
   get ahead(): Simulation {
     return this.scout;
   }
@@ -101,45 +105,45 @@ export class RunHost {
     return { ms: this.keyframes.costOf(events), operations: operations.length, until: now };
   }
 
-  /** The scenario with what the page looks at. */
-  get sight(): Scenario {
-    return lookingAt(this.scenario, this.looked);
+  /** The scenario with the page's focus applied. */
+  get focusedScenario(): Scenario {
+    return withFocus(this.scenario, this.focus);
   }
 
-  /** The run at a moment that is simulated, beside the one on screen. */
+  /** Returns a separate simulation at `time`, without affecting the one shown. */
   at(time: Micros): Simulation {
     const simulation = this.keyframes.before(time).clone();
     this.advance(simulation, time);
     return simulation;
   }
 
-  /** Brings a copy of this run to `target`, with all that hands did on the way. */
+  /** Advances a clone of this run to `target`, applying the run's interventions. */
   advance(simulation: Simulation, target: Micros): void {
-    advance(simulation, this.run.interventions, target);
+    advanceSimulation(simulation, this.run.interventions, target);
   }
 
-  /** Times of the kept keyframes, for tests and the inspector. */
+  /** Times of the retained keyframes, for tests and the inspector. */
   get keyframeTimes(): readonly Micros[] {
     return this.keyframes.times;
   }
 
-  /** Simulates ahead for at most about `budgetMs`. False when the rest can wait for the next frame. */
+  /** Simulates ahead for about `budgetMs` at most. Returns false if the rest can wait for the next frame. */
   work(budgetMs: number): boolean {
     const { wallMs } = this.ports;
-    // What has been shown once stays known, wherever somebody looks.
+    // Always simulate up to the latest time ever shown, wherever the playhead is.
     const soon = Math.max(this.playhead + SOON, this.frontier);
     const target = Math.max(this.playhead + AHEAD, soon);
     const begun = wallMs();
     let ms = begun;
     while (this.scout.now < target) {
       const hurried = this.scout.now < soon;
-      if (ms - begun >= (hurried ? budgetMs : budgetMs * AT_LEISURE)) return hurried;
+      if (ms - begun >= (hurried ? budgetMs : budgetMs * BACKGROUND_SHARE)) return hurried;
       ms = this.stride(target, ms);
     }
     return false;
   }
 
-  /** Simulates up to `time` and no further, where the run may soon be shown; returns how far it came. */
+  /** Simulates up to `time` and no further, within the budget. Returns the time reached. */
   follow(time: Micros, budgetMs: number): Micros {
     const begun = this.ports.wallMs();
     let ms = begun;
@@ -147,80 +151,77 @@ export class RunHost {
     return this.scout.now;
   }
 
-  /** Simulates towards `time`, which is wanted next; returns how far the run is simulated. */
+  /** Moves the playhead to `time` and simulates towards it. Returns the time reached. */
   approach(time: Micros, budgetMs: number): Micros {
     this.playhead = Math.max(0, Math.floor(time));
     if (this.scout.now < this.playhead) this.work(budgetMs);
     return this.scout.now;
   }
 
-  /**
-   * The frame at `time`, or at the latest moment simulated so far when that is earlier. `spare` is a
-   * block that may be reused.
-   */
+  /** Returns the frame at `time`, or at the latest simulated time if that is earlier. `spare` is a buffer to reuse. */
   frame(time: Micros, budgetMs: number, spare?: Float64Array): FrameAnswer {
     const until = this.approach(time, budgetMs);
     this.playhead = Math.min(this.playhead, until);
     this.show(this.playhead);
     this.frontier = Math.max(this.frontier, this.playhead);
-    const { feed, inside, shown, sight } = this;
+    const { feed, inside, shown, focusedScenario: sight } = this;
     return {
       block: encodeFrame(takePicture(shown, sight), spare),
       slice: this.slices.next(shown, this.run, this.ports.wallMs(), sight),
-      feed: feed.look(shown, this.ports.wallMs),
-      inside: inside.look(shown, this.ports.wallMs),
+      feed: feed.sample(shown, this.ports.wallMs),
+      inside: inside.sample(shown, this.ports.wallMs),
       settled:
         this.slices.settled(shown.now) && feed.settled(shown.now) && inside.settled(shown.now),
       outlook: this.horizon.outlook(shown, this.scout.now),
     };
   }
 
-  /** From the next frame on. */
-  lookAt(looked: Scenario['shown'] | null): void {
-    this.looked = looked;
+  /** Sets the focus, effective from the next frame. */
+  lookAt(focus: Scenario['shown'] | null): void {
+    this.focus = focus;
     this.slices.forget();
   }
 
-  /** The feed was opened or closed. */
+  /** Sets whether frames include the event log. */
   watch(open: boolean): void {
     this.feed.open(open);
   }
 
-  /** The inspector was opened or closed. */
+  /** Sets whether frames include the replicas' internal state. */
   inspect(open: boolean): void {
     this.inside.open(open);
   }
 
-  /** What was told of it is forgotten: the next frame tells all anew. */
-  retell(): void {
+  /** Makes the next frame resend the run summary and all panel data. */
+  resendAll(): void {
     this.slices.forget();
     this.feed.forget();
     this.inside.forget();
   }
 
   /**
-   * A hand acts on the frame at `time`: at the frontier time goes on, before it the run forks. Several
-   * acts are one: of them only those that change something are kept, and undo takes all back.
+   * Applies interventions just after `time`, forking the run if that is before the frontier. Those without effect
+   * are dropped; the rest form one undo step.
    */
-  act(time: Micros, ...hands: readonly Hand[]): Acted {
+  act(time: Micros, ...requested: readonly UntimedIntervention[]): Acted {
     const now = Math.floor(time);
     const at = now + 1;
-    if (hands.some(needsWhole)) this.makeWhole();
+    if (requested.some(interventionNeedsFullEngine)) this.useFullEngine();
     this.show(now);
     const changed = this.shown.clone();
     const made: Intervention[] = [];
-    let refusal: Refusal | null = null;
-    for (const hand of hands) {
-      const intervention: Intervention = { ...hand, at };
+    let refusal: InterventionRefusal | null = null;
+    for (const untimed of requested) {
+      const intervention: Intervention = { ...untimed, at };
       const refused = changed.intervene(intervention);
-      // The first reason is the one to tell.
+      // Report only the first refusal.
       if (refused) refusal ??= refused;
       else made.push(intervention);
     }
     if (made.length === 0) return this.refused(refusal ?? { kind: 'changes-nothing' });
     this.fork(now);
-    const kept = this.run.interventions.filter((before) => before.at <= now);
-    this.run = { ...this.run, interventions: [...kept, ...made] };
+    const earlier = this.run.interventions.filter((before) => before.at <= now);
+    this.run = { ...this.run, interventions: [...earlier, ...made] };
     this.undone = [];
     changed.runUntil(at);
     this.keyframes.dropAfter(now);
@@ -228,41 +229,41 @@ export class RunHost {
     return { refusal: null, tape: this.tape };
   }
 
-  /** Ends everything that is broken in the frame at `time`: asked of the run, never of a picture. */
+  /** Repairs all faults active at `time`, as read from the simulation rather than from a rendered frame. */
   mend(time: Micros): Acted {
     this.show(Math.floor(time));
-    return this.act(time, ...mends(this.shown));
+    return this.act(time, ...repairInterventions(this.shown));
   }
 
-  /** As if the last hand had never acted: the same moment, in the future that it ended, if there was one. */
+  /** Undoes the last intervention, staying at `time`. If it had forked the run, returns to the previous branch. */
   undo(time: Micros): Acted {
-    const acts = togetherWith(this.run.interventions);
-    const [first] = acts;
+    const group = lastUndoGroup(this.run.interventions);
+    const [first] = group;
     if (!first) return this.refused({ kind: 'changes-nothing' });
-    const ended = endedBy(acts, this.tape);
+    const ended = endedBy(group, this.tape);
     this.leaveBranch(Math.floor(time));
-    this.undone = [...this.undone, acts];
-    const hands = ended?.run.interventions ?? this.run.interventions.slice(0, -acts.length);
-    return this.replayed(hands, first.at - 1, time, ended?.shownUntil);
+    this.undone = [...this.undone, group];
+    const requested = ended?.run.interventions ?? this.run.interventions.slice(0, -group.length);
+    return this.replayed(requested, first.at - 1, time, ended?.shownUntil);
   }
 
-  /** The last undone act again, at its own moment: it ends what is on screen as it did before. */
+  /** Reapplies the last undone intervention at its original time, forking the run as it did before. */
   redo(time: Micros): Acted {
-    const acts = this.undone.at(-1) ?? [];
-    const [first] = acts;
+    const group = this.undone.at(-1) ?? [];
+    const [first] = group;
     if (!first) return this.refused({ kind: 'changes-nothing' });
     const same = first.at - 1;
-    // Whoever only looked at what would have been leaves nothing behind.
+    // Save a branch only if the run was played on after the undo.
     if (this.frontier > this.begunAt) this.leaveBranch(same);
     this.undone = this.undone.slice(0, -1);
-    const kept = this.run.interventions.filter(({ at }) => at <= same);
-    return this.replayed([...kept, ...acts], same, time);
+    const earlier = this.run.interventions.filter(({ at }) => at <= same);
+    return this.replayed([...earlier, ...group], same, time);
   }
 
-  /** As if hands had done this from the start: what is simulated so far stays as far as it is the same. */
+  /** Replaces the run's interventions, reusing the simulation up to the first difference. */
   adopt(time: Micros, interventions: readonly Intervention[]): Acted {
     const now = Math.floor(time);
-    if (interventions.some(needsWhole)) this.makeWhole();
+    if (interventions.some(interventionNeedsFullEngine)) this.useFullEngine();
     const same = Math.min(now, sameUntil(this.run.interventions, interventions));
     this.fork(now, same);
     this.run = { ...this.run, interventions: [...interventions] };
@@ -272,14 +273,14 @@ export class RunHost {
     return { refusal: null, tape: this.tape };
   }
 
-  /** Whether it is this run, whatever hands did in it: unless they did more than this can simulate. */
+  /** True if this host can simulate `run`: it differs only in interventions, and the loaded engine supports them. */
   plays(run: Run): boolean {
-    if (!this.shown.whole && run.interventions.some(needsWhole)) return false;
-    return isSameButHands(this.run, run);
+    if (!this.shown.whole && run.interventions.some(interventionNeedsFullEngine)) return false;
+    return isSameExceptInterventions(this.run, run);
   }
 
-  /** Another tape of this run: what is simulated stays as far as hands did the same. */
-  take(tape: Tape): void {
+  /** Switches to another checkpoint of this run, reusing the simulation up to the first differing intervention. */
+  take(tape: RunCheckpoint): void {
     const same = sameUntil(this.run.interventions, tape.run.interventions);
     this.run = tape.run;
     this.keyframes.dropAfter(same);
@@ -289,14 +290,14 @@ export class RunHost {
     this.branches = tape.branches;
     this.undone = tape.undone;
     this.frontier = tape.frontier;
-    // Whoever hears of it now has been told nothing, and asked for nothing.
-    this.slices = new SliceTurns();
-    this.looked = null;
+    // Reset the per-listener state: the new listener has received and requested nothing.
+    this.slices = new SliceThrottle();
+    this.focus = null;
     this.watch(false);
     this.inspect(false);
   }
 
-  /** The latest copy of the run at or before `time`, not to be run: clone it. */
+  /** Returns the latest available simulation at or before `time`. Clone it before running it. */
   private latest(time: Micros): Simulation {
     return [this.shown, this.scout].reduce(
       (latest, one) => (one.now <= time && one.now > latest.now ? one : latest),
@@ -304,8 +305,8 @@ export class RunHost {
     );
   }
 
-  /** A run that began with less than the whole engine is simulated anew with all of it: it comes out alike. */
-  private makeWhole(): void {
+  /** Resimulates with the full engine if the run began on the reduced one. The results are identical. */
+  private useFullEngine(): void {
     if (this.shown.whole) return;
     const { now } = this.shown;
     this.shown = this.ports.createSimulation({ ...this.run, interventions: [] });
@@ -316,8 +317,8 @@ export class RunHost {
   }
 
   /**
-   * Hands did this instead, which differs only after `same`: forgets what was simulated beyond it. The way
-   * from there to `time` may be long, and is gone in slices like any other.
+   * Switches to interventions that differ only after `same`, discarding what was simulated beyond it. Catching up
+   * to `time` happens later, in the usual time slices.
    */
   private replayed(
     interventions: Run['interventions'],
@@ -326,7 +327,7 @@ export class RunHost {
     shownUntil: Micros = 0,
   ): Acted {
     const now = Math.floor(time);
-    if (interventions.some(needsWhole)) this.makeWhole();
+    if (interventions.some(interventionNeedsFullEngine)) this.useFullEngine();
     this.run = { ...this.run, interventions };
     this.keyframes.dropAfter(same);
     this.goOn(this.keyframes.before(Math.min(same, now)).clone(), now);
@@ -334,15 +335,15 @@ export class RunHost {
     return { refusal: null, tape: this.tape };
   }
 
-  /** The scout's next step towards `target`, begun at `beforeMs`; returns the wall time after it. */
+  /** Advances `scout` one step towards `target`. `beforeMs` is the wall time before; returns the wall time after. */
   private stride(target: Micros, beforeMs: number): number {
     const { keyframes, scout } = this;
     const { wallMs } = this.ports;
     const { events } = scout;
     const { playhead } = this;
-    const isAwaited = scout.now < playhead && playhead - this.shown.now > WORTH_A_COPY;
+    const isAwaited = scout.now < playhead && playhead - this.shown.now > WORTH_A_CLONE;
     this.advance(scout, Math.min(scout.now + STRIDE, target, isAwaited ? playhead : Infinity));
-    // The moment that is waited for is not simulated a second time, from a keyframe.
+    // On reaching the awaited time, clone `scout` rather than resimulating from a keyframe.
     if (isAwaited && scout.now === playhead) this.shown = scout.clone();
     this.horizon.watch(scout);
     const afterMs = wallMs();
@@ -350,7 +351,7 @@ export class RunHost {
     return keyframes.offer(scout, afterMs, wallMs);
   }
 
-  /** The future starts again from `simulation`, and is shown from `now` on. */
+  /** Restarts the look-ahead from `simulation`, with the playhead at `now`. */
   private goOn(simulation: Simulation, now: Micros): void {
     this.shown = simulation;
     this.playhead = now;
@@ -358,37 +359,38 @@ export class RunHost {
     this.begunAt = now;
     this.scout = simulation.clone();
     this.restartHorizon();
-    this.retell();
+    this.resendAll();
   }
 
   private restartHorizon(): void {
     this.horizon.restart(this.scout, [...this.scenario.timeline, ...this.run.interventions]);
   }
 
-  private refused(refusal: Refusal): Acted {
+  private refused(refusal: InterventionRefusal): Acted {
     return { refusal, tape: this.tape };
   }
 
-  /** A hand at `now` ends the future that was shown beyond it, or had hands of its own there. */
+  /** Saves the current run as a branch if it was shown beyond `now` or has later interventions. */
   private fork(now: Micros, leftAt = now): void {
     const ends = now < this.frontier || this.run.interventions.some(({ at }) => at > now);
     if (ends) this.leaveBranch(leftAt);
   }
 
   private leaveBranch(leftAt: Micros): void {
-    this.branches = leave(this.tape, leftAt);
+    this.branches = saveBranch(this.tape, leftAt);
   }
 
-  /** Brings `shown` to `time`, from where it stands or from a keyframe, whichever is nearer. */
+  /** Brings `shown` to `time`, from its current time or from a keyframe, whichever is nearer. */
   private show(time: Micros): void {
     const keyframe = this.keyframes.before(time);
     const ahead = keyframe.now - this.shown.now;
-    // What it simulates itself it holds a second time, until it is a copy of the scout's again.
+    // `shown` duplicates the history that it simulates itself, so re-clone periodically to share memory with
+    // `scout`.
     const isApart = ahead > 0 && keyframe.operations.length > this.shared + WORTH_SHARING;
-    if (this.shown.now > time || ahead > WORTH_A_COPY || isApart) {
+    if (this.shown.now > time || ahead > WORTH_A_CLONE || isApart) {
       this.shown = keyframe.clone();
       this.shared = keyframe.operations.length;
     }
-    advance(this.shown, this.run.interventions, time);
+    advanceSimulation(this.shown, this.run.interventions, time);
   }
 }

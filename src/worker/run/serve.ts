@@ -1,43 +1,50 @@
 /**
- * The worker's side of the conversation, without the worker: messages in, messages out, and slices
- * of simulating in between. The entry gives it a clock and a mailbox.
+ * The engine worker's message handling, independent of the Worker API. It simulates in time slices between
+ * messages; the entry point supplies the clock and the transport.
  */
 import type { Run, Simulation } from '../../engine/index.ts';
-import { FeedSender } from './feed-news.ts';
-import { UNDERSTUDY } from './messages.ts';
-import type { Acted, Found, FromWorker, RunId, Tape, ToWorker } from './messages.ts';
+import { FeedSender } from './feed-delta.ts';
+import { STANDBY_RUN_ID } from './messages.ts';
+import type {
+  Acted,
+  RunQueryResult,
+  FromWorker,
+  RunId,
+  RunCheckpoint,
+  ToWorker,
+} from './messages.ts';
 import { measureMetrics } from './metrics.ts';
 import type { Metrics } from './metrics.ts';
 import { RunHost } from './run-host.ts';
-import { SliceSender } from './slice-news.ts';
-import type { Scholar } from './studies.ts';
+import { SliceSender } from './slice-delta.ts';
+import type { QueryRunner } from './queries.ts';
 
 export interface ServePorts {
   readonly createSimulation: (run: Run) => Simulation;
   readonly wallMs: () => number;
   readonly post: (message: FromWorker, transfer: ArrayBuffer[]) => void;
-  /** Calls back soon, after messages that wait have been heard. */
+  /** Schedules a callback to run after pending messages have been handled. */
   readonly later: (work: () => void) => void;
-  /** Calls back with what answers studies, once that is fetched; with null when it cannot be. */
-  readonly studies: (then: (kind: typeof Scholar | null) => void) => void;
+  /** Lazy-loads the class that answers queries and calls back with it, or with null if loading fails. */
+  readonly studies: (then: (kind: typeof QueryRunner | null) => void) => void;
 }
 
-/** One slice of simulating ahead. */
+/** Wall time for one slice of simulating ahead. */
 const SLICE_MS = 8;
-/** A frame that the simulation has not reached yet may cost this much before it is answered. */
+/** Wall time spent catching up to a requested frame before replying. */
 const FRAME_MS = 8;
-/** No frame waits for an understudy: it simulates so long before it is told what else is new. */
+/** Wall time per step of a standby worker. Longer, because no frame is waiting on it. */
 const FOLLOW_MS = 32;
-/** On a long way the metrics so far are sent this often. A shorter way sends none: the charts would flicker. */
+/** Interval between metrics updates during a long seek. Shorter seeks send none, or the charts would flicker. */
 const PROGRESS_MS = 125;
 
-/** What the page was told of a run last, so that it is sent only the news. */
+/** Per-run state of what was last sent to the page, so that only deltas are sent. */
 interface Senders {
   readonly slices: SliceSender;
   readonly feed: FeedSender;
-  /** Answers studies; comes with the first. */
-  scholar?: Scholar;
-  /** When the way to a far moment began, or its metrics were last sent; undefined: there is no such way. */
+  /** Answers queries. Created on the first one. */
+  scholar?: QueryRunner;
+  /** Wall time at which a long seek began or last sent metrics. Undefined if none is in progress. */
   progressMs?: number | undefined;
 }
 
@@ -45,10 +52,10 @@ function progressOf(host: RunHost, senders: Senders, nowMs: number): { metrics?:
   senders.progressMs ??= nowMs;
   if (nowMs - senders.progressMs < PROGRESS_MS) return {};
   senders.progressMs = nowMs;
-  return { metrics: measureMetrics(host.ahead, host.sight) };
+  return { metrics: measureMetrics(host.ahead, host.focusedScenario) };
 }
 
-/** The frame asked for; or, where the page waits for a far moment, how near the run is by now. */
+/** Posts the requested frame or, while a seek is still catching up, its progress. */
 function answerFrame(
   { post, wallMs }: ServePorts,
   host: RunHost,
@@ -70,7 +77,7 @@ function answerFrame(
   post({ type: 'frame', runId, ...frame, slice, feed, cost }, transfer);
 }
 
-/** What an understudy is asked to do: nobody sees a frame of it. */
+/** Advances a standby worker's run without producing a frame. */
 function follow(
   { post }: ServePorts,
   host: RunHost,
@@ -79,22 +86,22 @@ function follow(
   post({ type: 'reached', runId, time: host.follow(time, FOLLOW_MS), cost: host.cost }, []);
 }
 
-type Deed = Extract<ToWorker, { readonly question: number }>;
+type ChangeRequest = Extract<ToWorker, { readonly question: number }>;
 
-/** What a hand did or took back, or another run took over. */
-function carriedOut(host: RunHost, deed: Deed): Acted {
-  if (deed.type === 'act') return host.act(deed.time, ...deed.hands);
-  if (deed.type === 'adopt') return host.adopt(deed.time, deed.interventions);
-  return host[deed.type](deed.time);
+/** Applies an intervention, adopt, undo, redo or repair-all request to the host. */
+function applyChange(host: RunHost, request: ChangeRequest): Acted {
+  if (request.type === 'act') return host.act(request.time, ...request.hands);
+  if (request.type === 'adopt') return host.adopt(request.time, request.interventions);
+  return host[request.type](request.time);
 }
 
-function carryOut({ post }: ServePorts, host: RunHost, deed: Deed): void {
-  const { runId, question } = deed;
-  post({ type: 'acted', runId, question, acted: carriedOut(host, deed) }, []);
+function applyAndReply({ post }: ServePorts, host: RunHost, request: ChangeRequest): void {
+  const { runId, question } = request;
+  post({ type: 'acted', runId, question, acted: applyChange(host, request) }, []);
 }
 
-/** A question beyond the moment on screen, for who answers such. */
-function learn(
+/** Starts a query, lazy-loading the query code if necessary. */
+function startQuery(
   ports: ServePorts,
   host: RunHost,
   senders: Senders | undefined,
@@ -102,7 +109,7 @@ function learn(
   keepWorking: () => void,
 ): void {
   ports.studies((Kind) => {
-    const tell = (found: Found): void => ports.post({ type: 'found', runId, found }, []);
+    const tell = (found: RunQueryResult): void => ports.post({ type: 'found', runId, found }, []);
     if (Kind && senders) {
       senders.scholar ??= new Kind(host, ports, tell);
       senders.scholar.begin(study);
@@ -111,15 +118,15 @@ function learn(
   });
 }
 
-/** What is known of this very run is not simulated again. */
-function hostOf(tape: Tape, known: RunHost | undefined, ports: ServePorts): RunHost {
+/** Returns a host for the checkpoint, reusing `known` and its simulation if it hosts the same run. */
+function hostOf(tape: RunCheckpoint, known: RunHost | undefined, ports: ServePorts): RunHost {
   if (!known?.plays(tape.run)) return new RunHost(tape, ports);
   known.take(tape);
   return known;
 }
 
-/** What the next frames are about, and what comes along with them. */
-function attend(
+/** Updates the focus, or which panels' data the next frames include. */
+function updateSubscriptions(
   host: RunHost,
   senders: Senders | undefined,
   message: ToWorker & { type: 'look-at' | 'inspect' | 'watch' },
@@ -132,7 +139,7 @@ function attend(
   }
 }
 
-function tellBroken({ post }: ServePorts, runId: RunId, error: unknown): void {
+function postFailure({ post }: ServePorts, runId: RunId, error: unknown): void {
   const detail = error instanceof Error ? error.message : String(error);
   post({ type: 'trouble', runId, why: 'broke', detail }, []);
 }
@@ -146,13 +153,13 @@ export function serve(ports: ServePorts): (message: ToWorker) => void {
 
   const drop = (runId: RunId): void => [hosts, senders, resting].forEach((of) => of.delete(runId));
 
-  /** What a run throws ends that run, in one message, and no other; null when it threw. */
+  /** Runs `work`. If it throws, drops only that run, posts one error message and returns null. */
   const attempt = <T>(runId: RunId, work: () => T): T | null => {
     try {
       return work();
     } catch (error) {
       drop(runId);
-      tellBroken(ports, runId, error);
+      postFailure(ports, runId, error);
       return null;
     }
   };
@@ -172,7 +179,7 @@ export function serve(ports: ServePorts): (message: ToWorker) => void {
     });
   };
 
-  /** From here on the page hears of this run, from the beginning. */
+  /** Registers a run with fresh delta state and tells the page that it is loaded. */
   const present = (runId: RunId, host: RunHost, slices = new SliceSender()): void => {
     hosts.set(runId, host);
     resting.delete(runId);
@@ -180,10 +187,10 @@ export function serve(ports: ServePorts): (message: ToWorker) => void {
     ports.post({ type: 'loaded', runId, scenario: host.scenario }, []);
   };
 
-  const load = ({ runId, tape, from = UNDERSTUDY }: ToWorker & { type: 'load' }): void => {
-    const [known, told] = [hosts.get(from), senders.get(from)];
+  const load = ({ runId, tape, from = STANDBY_RUN_ID }: ToWorker & { type: 'load' }): void => {
+    const [known, previousSenders] = [hosts.get(from), senders.get(from)];
     drop(from);
-    present(runId, hostOf(tape, known, ports), told?.slices);
+    present(runId, hostOf(tape, known, ports), previousSenders?.slices);
   };
 
   const answer = (host: RunHost, message: ToWorker): void => {
@@ -198,26 +205,26 @@ export function serve(ports: ServePorts): (message: ToWorker) => void {
       case 'watch':
       case 'look-at':
       case 'inspect':
-        attend(host, senders.get(runId), message);
+        updateSubscriptions(host, senders.get(runId), message);
         return;
       case 'act':
       case 'adopt':
       case 'undo':
       case 'redo':
       case 'mend':
-        carryOut(ports, host, message);
+        applyAndReply(ports, host, message);
         return;
       case 'branches':
         host.branches = message.branches;
         return;
       case 'study':
-        learn(ports, host, senders.get(runId), message, keepWorking);
+        startQuery(ports, host, senders.get(runId), message, keepWorking);
         return;
       case 'rest':
         resting.add(runId);
         return;
       case 'resume':
-        host.retell();
+        host.resendAll();
         present(runId, host);
         return;
       case 'load':
@@ -233,7 +240,7 @@ export function serve(ports: ServePorts): (message: ToWorker) => void {
       const host = hosts.get(runId);
       if (host) answer(host, message);
     });
-    // An understudy simulates as far as it is asked to, and then rests.
-    if (hosts.size > 0 && runId !== UNDERSTUDY) keepWorking();
+    // A standby worker simulates only as far as it is asked, never ahead.
+    if (hosts.size > 0 && runId !== STANDBY_RUN_ID) keepWorking();
   };
 }

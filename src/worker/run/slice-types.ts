@@ -1,12 +1,12 @@
-/** What the worker tells the page: the slow slice, and what the open feed and inspector show. */
+/** Data that the worker sends to the page besides frames: the run summary, the event log and the inspection. */
 import type {
-  Shown,
-  ChronicleLine,
+  DisplayValue,
+  LogEvent,
   Faults,
   FoundViolation,
-  Inside,
+  ReplicaInspection,
   Key,
-  Look,
+  ReplicaReadStatus,
   LostWrite,
   Measures,
   Micros,
@@ -14,67 +14,67 @@ import type {
   OperationId,
   OperationRecord,
   Run,
-  Second,
+  SecondSummary,
   SessionStatus,
   Verdict,
 } from '../../engine/index.ts';
 import type { FlowsSeen } from '../../engine/internal.ts';
 import type { Holdings } from './holdings.ts';
 import type { ShownPeriod } from './metrics.ts';
-import type { Sold } from './sold.ts';
+import type { StockSales } from './sold.ts';
 
-/** A future that was left by acting in the past, undoing or changing the rule; kept, not shown. */
+/** A saved alternative run, left by intervening at an earlier time, undoing or changing the mode. */
 export interface Branch {
-  /** Counts up from 1 as futures are left. */
+  /** Assigned in order of creation, from 1. */
   readonly id: number;
-  /** Given by hand; else it is called by what differs in it. */
+  /** The name that the user gave. If null, the branch is named by how it differs. */
   readonly name: string | null;
   readonly run: Run;
-  /** Where it was left, and how far it had been shown. */
+  /** The time at which the branch was left, and (`shownUntil`) how far it had been shown. */
   readonly leftAt: Micros;
   readonly shownUntil: Micros;
 }
 
-/** A group of hosts that can talk to each other (one entry = nobody is cut off). */
+/** A partition side: hosts that can reach each other. A single group means that there is no partition. */
 export interface Group {
-  /** 'south' | 'north' | ... from the scenario's named cuts, else the names of its places. */
+  /** The side's name from the scenario's named cuts (e.g. 'south'), else its sites' names. */
   readonly name: string;
   /** Host ids. */
   readonly hosts: readonly string[];
-  /** 1 stripes, 2 plain, 3 dots. */
+  /** Fill pattern: 1 stripes, 2 plain, 3 dots. */
   readonly pattern: 1 | 2 | 3;
-  /** Replicas of the service in it, of all, and whether they can decide / answer under the rule. */
+  /** Number of replicas on this side, out of `of` in total. */
   readonly copies: number;
   readonly of: number;
-  /** Who decides, as far as this side knows, as host ids: more than half of each. */
+  /** The voter groups known to this side, as host ids. A decision needs a majority of each. */
   readonly deciders: readonly (readonly string[])[];
   readonly statement: 'none' | 'can-decide' | 'cannot-decide' | 'only-checks' | 'answers-alone';
 }
 
-/** What a phone's owner can know, and (outside its frame) what only we know. */
+/** A phone's state: what its owner knows, plus facts that only the simulator knows. */
 export interface Phone {
   readonly client: string;
   readonly name: string;
-  /** What it asks for. */
+  /** The key that the phone reads and writes. */
   readonly key: Key;
-  /** Last balance its owner was told, and when (model time); null before any answer. */
+  /** The last balance reported to the phone, at simulated time `toldAt`. Null before any reply. */
   readonly balance: number | null;
-  /** What it was, where that is more than money; else null. */
-  readonly shown: Shown | null;
+  /** The last value reported, if it is more than a number. Otherwise null. */
+  readonly shown: DisplayValue | null;
   readonly toldAt: Micros | null;
-  /** Up to when that was sure to be the latest; absent where answers do not say how old they are. */
+  /** The time up to which that value was certainly current. Undefined if replies carry no age. */
   readonly asOf?: Micros;
-  /** Its last operation on that key; `outcome: null` while open. */
+  /** The phone's last operation on its key. `outcome` is null while it is in progress. */
   readonly last: OperationRecord | null;
-  /** It still waits for an answer about something else. */
+  /** True if the phone is still waiting for a reply about another key. */
   readonly waits?: true;
-  /** Ours, not the owner's: how long its balance has been out of date (micros), or null. */
+  /** How long the balance has been stale, in microseconds, or null. Known to the simulator, not the client. */
   readonly outOfDateBy: Micros | null;
-  /** How it stands with the four session guarantees. */
+  /** The phone's status for each of the four session guarantees. */
   readonly session: SessionStatus;
 }
 
-/** What the meters and their drawers print beyond the slice's own fields; see engine/measure. */
+/** Measurements for the meters and their drawers, beyond the run summary's own fields. See engine/measure. */
 export type Meters = Omit<
   Measures,
   | 'verdict'
@@ -90,12 +90,12 @@ export type Meters = Omit<
   | 'periods'
   | 'seconds'
 > & {
-  /** By host of the scenario: inputs that wait or are being worked on. */
+  /** For each host, the number of inputs queued or being processed. */
   readonly queues: readonly number[];
 };
 
-/** The slow slice: at most five times a second, only when something changed. */
-export interface Slice extends Holdings {
+/** The run's state apart from frames. Sent at most five times a second, and only on change. */
+export interface RunSummary extends Holdings {
   readonly time: Micros;
   readonly prefixHash: number;
   readonly traceHash: string;
@@ -106,44 +106,44 @@ export interface Slice extends Holdings {
   readonly agree: boolean;
   readonly convergedAt: Micros | null;
   readonly stuckSince: Micros | null;
-  /** The theorem's availabilities over the whole run, by definition. */
+  /** Availability over the whole run, by the CAP theorem's formal definitions. */
   readonly formal: Measures['formal'];
-  /** The checks of the last ten seconds, and how many of them were fresh. */
+  /** The reads of the last ten seconds, and how many of them were fresh. */
   readonly freshness: Measures['freshness'];
-  /** Since the copies agreed after the last repair, or the start. */
+  /** The period since the replicas converged after the last repair, or since the start. */
   readonly epoch: Measures['epoch'];
   readonly periods: readonly ShownPeriod[];
-  readonly seconds: readonly Second[];
-  /** Of a stock that merges; else null. */
-  readonly sold: Sold | null;
-  /** Fibre id -> per mille where it is cut. */
+  readonly seconds: readonly SecondSummary[];
+  /** For a CRDT stock, the amounts sold and available. Otherwise null. */
+  readonly sold: StockSales | null;
+  /** Maps each cut link's id to the cut's position in per mille. */
   readonly cuts: Readonly<Record<string, number>>;
-  /** When the last cut was made, null if none is open. */
+  /** The time of the latest cut, or null if no link is cut. */
   readonly cutSince: Micros | null;
-  /** By slot, what signs show of a kind of data that is more than money; null: the frames' numbers. */
-  readonly signs: readonly (Shown | null)[] | null;
+  /** By slot, the value to show on the map if it is more than a number. Null means use the frame's numbers. */
+  readonly signs: readonly (DisplayValue | null)[] | null;
   /**
-   * By slot, what somebody is told who looks there now, its age in whole seconds; null: nothing. Absent where
-   * signs show what copies hold.
+   * By slot, what a read would return now, with its age in whole seconds, or null if nothing. Undefined if the map
+   * shows stored values.
    */
-  readonly looks?: readonly (Look | null)[];
-  /** Hosts that keep a copy of the wallet on show. */
+  readonly looks?: readonly (ReplicaReadStatus | null)[];
+  /** Hosts that hold a replica of the focused key. */
   readonly keepers: readonly string[];
   readonly groups: readonly Group[];
-  /** By host, what its replica must refuse for want of a quorum. */
+  /** By host, the requests that its replica must refuse for lack of a quorum. */
   readonly refusing?: Readonly<Record<string, 'all' | 'writes'>>;
-  /** Requests that were never sent because their client was busy: how many, and the first. */
+  /** Requests skipped because their client was busy: the count, and the first one's client and time. */
   readonly skipped?: { readonly count: number; readonly client: string; readonly at: Micros };
-  /** The rule in force, if somebody has switched it in mid-run. */
+  /** The current mode if it was switched mid-run, otherwise null. */
   readonly switched: Mode | null;
   readonly phones: readonly Phone[];
-  /** Faults in force beyond cuts and crashes. */
+  /** Active faults other than cuts and crashes. */
   readonly faults: Faults;
   /** Where a flow is looked at, or a service that flows call. */
   readonly flows?: FlowsSeen;
   readonly leader: string | null;
   readonly meters: Meters;
-  /** "2 of 5" while a replica asks round in vain (from a protocol note), else null. */
+  /** Quorum progress ("2 of 5") while a replica is polling its peers without success. Otherwise null. */
   readonly gathering: {
     readonly host: string;
     readonly have: number;
@@ -152,27 +152,27 @@ export interface Slice extends Holdings {
   } | null;
 }
 
-/** What happened up to the moment on screen, oldest line first; only while the feed is open. */
+/** The event log up to the playhead, oldest line first. Sent only while its panel is open. */
 export interface Feed {
-  /** Serial of the oldest line that is kept: those before it were let go. */
+  /** Serial number of the oldest retained line; earlier ones were discarded. */
   readonly from: number;
-  readonly lines: readonly ChronicleLine[];
+  readonly lines: readonly LogEvent[];
 }
 
-/** A replica of the service on screen, as the inspector sees it. */
+/** One replica's state for the inspector. */
 export interface InspectedReplica {
   readonly host: string;
   readonly up: boolean;
-  /** Journal records its disk has. */
+  /** Number of journal records synced to disk. */
   readonly synced: number;
-  /** Null while it is down: nothing but its journal is left. */
-  readonly inside: Inside | null;
+  /** The replica's in-memory state. Null while it is down, when only its journal remains. */
+  readonly inside: ReplicaInspection | null;
 }
 
-/** All replicas at one moment; only while the inspector is open. */
-export interface Inspection {
+/** All replicas' state at one time. Sent only while the inspector is open. */
+export interface ServiceInspection {
   readonly time: Micros;
   readonly replicas: readonly InspectedReplica[];
-  /** The operations that entries, versions and hints come from. */
+  /** The operations that the log entries, versions and hints refer to. */
   readonly operations: ReadonlyMap<OperationId, OperationRecord>;
 }

@@ -1,4 +1,4 @@
-/** The slow slice: what panels, phones and chips know, derived from one simulation. */
+/** Derives the run summary, which feeds the panels, phones and chips, from a simulation. */
 import type {
   ClientId,
   ClientSettings,
@@ -12,16 +12,16 @@ import type {
 import { asOf, skippedIn } from '../../engine/index.ts';
 import { groupsIn, mainService } from './groups.ts';
 import { holdingsOf } from './holdings.ts';
-import { isAbout, keyOf, lookedAt, measuredPart } from './looked.ts';
-import type { LookedAt } from './looked.ts';
+import { isAbout, phoneKeyOf, focusOf, measuredPart } from './focus.ts';
+import type { Focus } from './focus.ts';
 import { shownPeriods } from './metrics.ts';
-import type { Phone, Slice } from './slice-types.ts';
+import type { Phone, RunSummary } from './slice-types.ts';
 import { soldOf } from './sold.ts';
 import { outOfDate } from './out-of-date.ts';
 import { refusingIn } from './refusing.ts';
 
-/** What an answer told its owner about the key: the version and rupees it named, or null. */
-function told(record: OperationRecord): Value | null {
+/** Returns the version and value that an operation's reply reported, or null if it reported none. */
+function reportedValue(record: OperationRecord): Value | null {
   if (record.outcome === 'declined') return record.seen ?? null;
   if (record.outcome !== 'ok') return null;
   if (record.op.f === 'read') return record.seen ?? null;
@@ -33,23 +33,23 @@ function phoneOf(
   simulation: Simulation,
   client: ClientSettings,
   index: ClientId,
-  looked: LookedAt,
+  focus: Focus,
 ): Phone {
-  const { key } = looked;
+  const { key } = focus;
   const own = simulation.operations.ofClient(index);
-  // Everybody knew the balance the run began with.
+  // Every client starts out knowing the initial value.
   const initial = simulation.scenario.services[client.service]?.initial[key] ?? null;
   let known: Value = { id: 0, ...simulation.begins(client.service, key) };
   let toldAt: Micros = 0;
   let latest: Micros | undefined;
   for (const record of own.toSorted((a, b) => a.finishedIndex - b.finishedIndex)) {
-    const value = record.op.key === key ? told(record) : null;
+    const value = record.op.key === key ? reportedValue(record) : null;
     if (!value) continue;
     known = value;
     toldAt = record.finishedAt;
     latest = asOf(record);
   }
-  // Of the same phone's other questions nothing is told here.
+  // Ignore the phone's operations on other keys.
   const last = own.findLast(({ op }) => op.key === key) ?? null;
   const waits = own.some((record) => record.outcome === null && record !== last);
   return {
@@ -62,14 +62,14 @@ function phoneOf(
     ...(latest !== undefined && { asOf: latest }),
     last,
     ...(waits && { waits }),
-    outOfDateBy: outOfDate(simulation, looked, known, toldAt),
+    outOfDateBy: outOfDate(simulation, focus, known, toldAt),
     session: simulation.session(index),
   };
 }
 
-function signsOf(simulation: Simulation, { key }: LookedAt): Slice['signs'] {
+function signsOf(simulation: Simulation, { key }: Focus): RunSummary['signs'] {
   const services = Object.keys(simulation.scenario.services);
-  // Two services may call by one name what each keeps in its own way.
+  // Two services may use the same key for different data types, so format with each replica's own service.
   const signs = simulation.replicas.map(({ slot, service }) => {
     const value = simulation.held(slot, key);
     return value ? simulation.show(services[service]!, key, value) : null;
@@ -79,11 +79,11 @@ function signsOf(simulation: Simulation, { key }: LookedAt): Slice['signs'] {
 
 const SECOND = 1_000_000;
 
-/** Whole seconds of age: nothing new is told with every heartbeat. */
+/** Returns what a read at each replica would show. Ages are rounded to seconds, so that heartbeats cause no update. */
 function looksOf(
   simulation: Simulation,
-  { service, key, isBoard, settings }: LookedAt,
-): Pick<Slice, 'looks'> {
+  { service, key, isBoard, settings }: Focus,
+): Pick<RunSummary, 'looks'> {
   if (!isBoard && settings.dynamo?.age !== true) return {};
   const looks = simulation
     .looks(service, key)
@@ -91,7 +91,7 @@ function looksOf(
   return isBoard || looks.some((look) => look?.age !== undefined) ? { looks } : {};
 }
 
-function leaderOf(simulation: Simulation, { service }: LookedAt): string | null {
+function leaderOf(simulation: Simulation, { service }: Focus): string | null {
   const own = Object.keys(simulation.scenario.services).indexOf(service);
   let best: { host: number; term: number } | null = null;
   for (const replica of simulation.replicas) {
@@ -102,27 +102,28 @@ function leaderOf(simulation: Simulation, { service }: LookedAt): string | null 
   return best ? (simulation.scenario.hosts[best.host]?.id ?? null) : null;
 }
 
-/** Since when some cable has been cut without a break, null when every cable is whole. */
+/** Returns the time since which at least one link has been cut continuously, or null if none is cut. */
 function cutSinceOf(run: Run, simulation: Simulation): Micros | null {
   if (simulation.cuts.every((where) => where < 0)) return null;
   const cut = new Set<string>();
   let since: Micros | null = null;
-  const acts = [...simulation.scenario.timeline, ...run.interventions];
-  for (const act of acts.toSorted((a, b) => a.at - b.at)) {
-    if (act.at > simulation.now) break;
-    if (act.kind === 'cut') {
-      if (cut.size === 0) since = act.at;
-      for (const fibre of act.fibres) cut.add(fibre);
-    } else if (act.kind === 'heal') for (const fibre of act.fibres) cut.delete(fibre);
+  const interventions = [...simulation.scenario.timeline, ...run.interventions];
+  for (const intervention of interventions.toSorted((a, b) => a.at - b.at)) {
+    if (intervention.at > simulation.now) break;
+    if (intervention.kind === 'cut') {
+      if (cut.size === 0) since = intervention.at;
+      for (const fibre of intervention.fibres) cut.add(fibre);
+    } else if (intervention.kind === 'heal')
+      for (const fibre of intervention.fibres) cut.delete(fibre);
   }
   return since;
 }
 
 /**
- * The replica that asks round for an open hand-made operation and has not gathered enough; read
- * from the newest `gathering` line of the chronicle.
+ * Returns the progress of a replica still short of a quorum for a pending user operation, from the newest
+ * `gathering` log event.
  */
-function gatheringOf(simulation: Simulation): Slice['gathering'] {
+function gatheringOf(simulation: Simulation): RunSummary['gathering'] {
   const open = simulation.hands.filter((record) => record.outcome === null);
   if (open.length === 0) return null;
   let newest: { last: Micros; slot: number; have: number; of: number; need: number } | null = null;
@@ -136,15 +137,15 @@ function gatheringOf(simulation: Simulation): Slice['gathering'] {
   return host && have < need ? { host: host.id, have, of, need } : null;
 }
 
-function skippedOf(simulation: Simulation): Pick<Slice, 'skipped'> {
-  // A request of this very instant may still be sent.
+function skippedOf(simulation: Simulation): Pick<RunSummary, 'skipped'> {
+  // A request scheduled for this very instant may still be sent.
   const skipped = skippedIn(simulation).filter(({ at }) => at < simulation.now);
   const [first] = skipped;
   return first ? { skipped: { count: skipped.length, client: first.client, at: first.at } } : {};
 }
 
-/** Grow with every message: a slice for each would say next to nothing new. */
-const RESTLESS = [
+/** Fields that change with every message. Excluded from `sliceKey`, or every summary would count as changed. */
+const VOLATILE_FIELDS = [
   'time',
   'prefixHash',
   'traceHash',
@@ -155,28 +156,28 @@ const RESTLESS = [
   'outOfDateBy',
 ];
 
-/** Two slices with equal keys say the same. */
-export function sliceKey(slice: Slice): string {
+/** Returns a key for change detection: summaries with equal keys show the same thing. */
+export function sliceKey(slice: RunSummary): string {
   const { operations, violations, lostWrites, seconds: _, ...rest } = slice;
   const late = slice.phones.map(({ outOfDateBy }) => outOfDateBy !== null);
-  // How many operations have ended, the meters say.
+  // Lengths suffice, because the meters already reflect how many operations have finished.
   const lengths = [operations.length, violations.length, lostWrites.length];
   return JSON.stringify([lengths, late, rest], (name, value: unknown) =>
-    RESTLESS.includes(name) ? undefined : value,
+    VOLATILE_FIELDS.includes(name) ? undefined : value,
   );
 }
 
 /**
- * The slice at the simulation's own time. `run` says which interventions were made, `scenario` what is looked
- * at: of several services, or things that one keeps, the page hears of that one.
+ * Returns the run summary at the simulation's current time. `run` supplies the interventions; `scenario` supplies
+ * the focus, to which the summary is restricted.
  */
 export function takeSlice(
   simulation: Simulation,
   run: Run,
   scenario: Scenario = simulation.scenario,
-): Slice {
-  const looked = lookedAt(scenario);
-  const { service } = looked;
+): RunSummary {
+  const focus = focusOf(scenario);
+  const { service } = focus;
   const part = measuredPart(scenario);
   const mode = simulation.mode(service);
   const {
@@ -200,8 +201,8 @@ export function takeSlice(
     if (fibre && where >= 0) cuts[fibre.id] = where;
   }
   const groups = groupsIn(simulation, Object.keys(cuts), scenario);
-  const operations = part ? simulation.history.filter(isAbout(looked)) : simulation.history;
-  const flows = looked.isFlow || looked.isBehindFlows ? simulation.flows?.seen(service) : undefined;
+  const operations = part ? simulation.history.filter(isAbout(focus)) : simulation.history;
+  const flows = focus.isFlow || focus.isBehindFlows ? simulation.flows?.seen(service) : undefined;
   return {
     time: simulation.now,
     prefixHash: simulation.prefixHash(),
@@ -221,20 +222,20 @@ export function takeSlice(
     sold: soldOf(scenario, () => simulation.history),
     cuts,
     cutSince: cutSinceOf(run, simulation),
-    signs: signsOf(simulation, looked),
-    ...looksOf(simulation, looked),
-    keepers: simulation.keepers(service, looked.key),
+    signs: signsOf(simulation, focus),
+    ...looksOf(simulation, focus),
+    keepers: simulation.keepers(service, focus.key),
     groups,
     ...refusingIn(simulation, scenario, groups),
     ...skippedOf(simulation),
     switched: mode === mainService(scenario).mode ? null : mode,
     phones: scenario.clients.flatMap((client, index) => {
-      const key = keyOf(scenario, looked, client);
-      return key === null ? [] : [phoneOf(simulation, client, index, { ...looked, key })];
+      const key = phoneKeyOf(scenario, focus, client);
+      return key === null ? [] : [phoneOf(simulation, client, index, { ...focus, key })];
     }),
     ...(flows && { flows }),
-    ...holdingsOf(simulation, looked, operations, flows),
-    leader: leaderOf(simulation, looked),
+    ...holdingsOf(simulation, focus, operations, flows),
+    leader: leaderOf(simulation, focus),
     meters: { ...measures, queues: simulation.queues },
     gathering: gatheringOf(simulation),
     faults: simulation.faults,

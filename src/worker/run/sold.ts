@@ -1,17 +1,20 @@
-/** How much of a stock was sold, whether or not any replica knows. */
+/** How much of a stock was actually sold, whether or not any replica knows the total. */
 import type { OperationRecord, Scenario } from '../../engine/index.ts';
-import { lookedAt } from './looked.ts';
+import { focusOf } from './focus.ts';
 
-export interface Sold {
-  /** Confirmed to clients, and what there was to sell. */
+export interface StockSales {
+  /** `paid` is the amount acknowledged as sold; `had` is the amount that was available. */
   readonly paid: number;
   readonly had: number;
 }
 
-/** Null: what is looked at is no stock that merges. */
-export function soldOf(scenario: Scenario, history: () => readonly OperationRecord[]): Sold | null {
-  const { kept, merges, service, key, settings } = lookedAt(scenario);
-  if (kept !== 'seats' || !merges) return null;
+/** Totals the sales of the focused key, or returns null if it is not a CRDT stock. */
+export function soldOf(
+  scenario: Scenario,
+  history: () => readonly OperationRecord[],
+): StockSales | null {
+  const { kept: valueKind, merges, service, key, settings } = focusOf(scenario);
+  if (valueKind !== 'seats' || !merges) return null;
   const moved = { pay: 0, add: 0 };
   for (const { op, outcome, service: asked } of history()) {
     if (outcome !== 'ok' || asked !== service || op.key !== key) continue;

@@ -1,32 +1,37 @@
 /**
- * The moments by which the time machine steps: read from what a simulation keeps anyway, so that
- * nothing has to be watched for them while the run is on screen.
+ * The times that the timeline steps between. Read from data that a simulation records anyway, so no observer is
+ * needed.
  */
 import type { Intervention, Micros, Simulation } from '../../engine/index.ts';
 
 /**
- * event: anything that a copy noted, a client asked or was told, or a fault did. decision: an answer, or
- * a change of leader. fault: something is broken or mended. contradiction: answers fit no one story.
+ * Kinds of timeline step:
+ * - event: any replica note, client request or reply, or fault
+ * - decision: a reply or a change of leader
+ * - fault: a fault begins or is repaired
+ * - contradiction: a linearizability violation
  */
 export type StepKind = 'event' | 'decision' | 'fault' | 'contradiction';
-/** told: all that a lecturer would tell: answers, faults, contradictions, and whatever a hand asked for. */
+/** A step kind, or `told`: what a presenter would narrate (replies, faults, violations and user interventions). */
 export type Stride = StepKind | 'told';
-/** Moments up to the simulation's own. */
+/** Step times by kind, up to the simulation's current time. */
 export type Steps = Readonly<Record<Stride, readonly Micros[]>>;
 
-/** When a scripted act, or one of a hand, breaks or mends something; a storm passes by itself. */
-export function faultTimes(act: Intervention): readonly Micros[] {
-  if ('client' in act || act.kind === 'members') return [];
-  return act.kind === 'storm' ? [act.at, act.at + act.duration] : [act.at];
+/** Returns the times at which an intervention starts or ends a fault. A storm has both. */
+export function faultTimes(intervention: Intervention): readonly Micros[] {
+  if ('client' in intervention || intervention.kind === 'members') return [];
+  return intervention.kind === 'storm'
+    ? [intervention.at, intervention.at + intervention.duration]
+    : [intervention.at];
 }
 
-/** Reads a run as it goes on: each time what happened since the time before, and nothing twice. */
+/** Reads step times incrementally: each call returns only those since the previous call. */
 export class StepReader {
   private since: Micros = -1;
   private noted = 0;
   private led = 0;
   private found = 0;
-  /** The first operation that may still be answered. */
+  /** Index of the first operation that may still be unfinished. */
   private open = 0;
 
   read(simulation: Simulation): Steps {
@@ -52,24 +57,24 @@ export class StepReader {
     const decision = [...answers, ...led];
     const event = [...noted, ...asked, ...answers, ...fault, ...contradiction];
     const byHand = run.interventions.map(({ at }) => at).filter(isNew);
-    // Background traffic never ends: a clicker that stepped through it would reach nothing else.
+    // With background traffic, narrate only user operations; otherwise stepping would never get past it.
     const isQuiet = (scenario.crowd?.size ?? 0) === 0;
-    const told = [
+    const narrated = [
       ...ended.filter((one) => isQuiet || one.byHand).map(({ finishedAt }) => finishedAt),
       ...fault,
       ...found.filter(({ blame }) => isQuiet || history[blame]?.byHand).map(({ time }) => time),
       ...byHand,
     ];
-    return { event, decision, fault, contradiction, told };
+    return { event, decision, fault, contradiction, told: narrated };
   }
 }
 
 export const stepsOf = (simulation: Simulation): Steps => new StepReader().read(simulation);
 
-/** All moments of a run that goes on: those that are known are not read again. */
+/** Accumulates all step times of a running simulation, reading each only once. */
 export class StepKeeper {
   private readonly reader = new StepReader();
-  private readonly kept: Record<Stride, Micros[]> = {
+  private readonly times: Record<Stride, Micros[]> = {
     event: [],
     decision: [],
     fault: [],
@@ -77,16 +82,16 @@ export class StepKeeper {
     told: [],
   };
 
-  /** Ascending. The lists grow with the next call. */
+  /** Returns the step times in ascending order. The next call appends to the same arrays. */
   read(simulation: Simulation): Steps {
     const news = this.reader.read(simulation);
-    for (const [stride, moments] of Object.entries(this.kept))
+    for (const [stride, moments] of Object.entries(this.times))
       for (const at of Float64Array.from(news[stride as Stride]).sort()) moments.push(at);
-    return this.kept;
+    return this.times;
   }
 }
 
-/** The nearest of these moments after `from` (`direction` 1) or before it (-1); null = there is none. */
+/** Returns the nearest moment after `from` (`direction` 1) or before it (-1), or null. */
 export function nextStep(
   moments: readonly Micros[],
   from: Micros,
@@ -100,7 +105,7 @@ export function nextStep(
   return nearest;
 }
 
-/** How many of the ascending moments are before `time`. */
+/** Counts the sorted `moments` that are before `time`, by binary search. */
 function before(time: Micros, moments: readonly Micros[]): number {
   let [low, high] = [0, moments.length];
   while (low < high) {
@@ -111,11 +116,8 @@ function before(time: Micros, moments: readonly Micros[]): number {
   return low;
 }
 
-/**
- * How many lie between each of the ascending `edges` and the next, up to the moment `until`. `steps` must be
- * ascending, as a `StepKeeper` has them.
- */
-export function countsOf(
+/** Counts the steps between consecutive `edges`, up to `until`. Both `edges` and `steps` must be ascending. */
+export function stepCounts(
   steps: Steps,
   edges: readonly Micros[],
   until: Micros,

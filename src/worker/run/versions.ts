@@ -1,21 +1,21 @@
 /**
- * What is newer than what, from the history alone: an update made its version from the one it saw,
- * so following `seen` backwards gives a version's ancestors. Signs and tags use it; verdicts do not.
+ * Version ancestry, derived from the history: an update builds on the version it saw, so following `seen`
+ * backwards gives the ancestors. Used for staleness markers, not for verdicts.
  */
 import type { Key, OperationRecord, Simulation, VersionId } from '../../engine/index.ts';
 import { INITIAL } from '../../engine/index.ts';
 
-/** What is known of a simulation's operations: all before `from` are closed, and were looked at. */
+/** Incremental scan state of a history: all operations before `from` are finished and processed. */
 interface Known {
   from: number;
-  /** Of those, the acknowledged write of each key that finished last. */
+  /** For each key, the last acknowledged write among the processed operations. */
   readonly newest: Map<Key, OperationRecord>;
 }
 
-/** A simulation only goes on: each frame looks at what is new, and not at its whole history. */
+/** Scan state per simulation. A history only grows, so each frame processes only new operations. */
 const knownOf = new WeakMap<Simulation, Known>();
 
-/** The acknowledged write of the key that finished last, or null. */
+/** Returns the key's acknowledged write that finished last, or null. */
 function newestAcknowledged(simulation: Simulation, key: Key): OperationRecord | null {
   const { operations } = simulation;
   const known = knownOf.get(simulation) ?? { from: 0, newest: new Map() };
@@ -38,8 +38,8 @@ function newestAcknowledged(simulation: Simulation, key: Key): OperationRecord |
 }
 
 /**
- * Acknowledged versions of the key that live on: the newest that somebody was told of in each copy, and
- * the newest of all. One that was overwritten everywhere is none: nobody can be behind it any more.
+ * Returns the key's surviving acknowledged versions: the newest on each replica, and the newest overall. Versions
+ * overwritten everywhere are excluded, since nothing can be stale relative to them.
  */
 export function livingVersions(simulation: Simulation, key: Key): readonly VersionId[] {
   const living = new Set<VersionId>();
@@ -53,7 +53,7 @@ export function livingVersions(simulation: Simulation, key: Key): readonly Versi
   return [...living];
 }
 
-/** Those of `living` that `version` knows nothing of: while the network is cut both sides may miss some. */
+/** Returns the versions in `living` that `version` does not descend from. In a partition, both sides may miss some. */
 export const missedBy = (
   simulation: Simulation,
   version: VersionId,
@@ -61,8 +61,8 @@ export const missedBy = (
 ): readonly VersionId[] => living.filter((other) => !descends(simulation, version, other));
 
 /**
- * Whether `version` is `ancestor` or was made from it. A blind write counts as made from everything
- * that was acknowledged before it began.
+ * True if `version` is `ancestor` or derives from it. A blind write derives from everything acknowledged before it
+ * began.
  */
 export function descends(simulation: Simulation, version: VersionId, ancestor: VersionId): boolean {
   const wanted = simulation.operation(ancestor);
@@ -71,7 +71,7 @@ export function descends(simulation: Simulation, version: VersionId, ancestor: V
     if (at === ancestor) return true;
     const made = simulation.operation(at);
     if (!made) return false;
-    // Older than its ancestor would be: a long run is not walked to its beginning.
+    // Stop once the chain is older than `ancestor`, to avoid walking a long run back to its start.
     if (wanted && made.finishedIndex >= 0 && made.finishedIndex < wanted.invokedIndex) return false;
     if (made.op.f === 'write') {
       return (
@@ -87,8 +87,8 @@ export function descends(simulation: Simulation, version: VersionId, ancestor: V
 }
 
 /**
- * A copy may show an update whose owner has no answer yet, so the history does not say what it saw.
- * Taken as built on everything acknowledged before it began: a dog-ear there would be a guess.
+ * For an unanswered update, the history does not say which version it saw. Assume that it saw everything
+ * acknowledged before it began, rather than guess that it is stale.
  */
 function openUpdateMayDescend(made: OperationRecord, wanted: OperationRecord | undefined): boolean {
   return (

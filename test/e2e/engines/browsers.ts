@@ -1,4 +1,4 @@
-/** A page in Chromium, Firefox or WebKit that answers what a run's hash is there. */
+/** A minimal driver for a page open in Chromium, Firefox or WebKit. */
 import { spawn } from 'node:child_process';
 import { createServer } from 'node:net';
 import type { AddressInfo } from 'node:net';
@@ -6,12 +6,12 @@ import { launch } from 'puppeteer-core';
 import type { Run } from '../../../src/engine/index.ts';
 import { CHROMIUM_ARGUMENTS, findChromium, findFirefox, findWebKit } from '../../find-browsers.mjs';
 
-export interface Opened {
-  /** On the page that has the engine alone. */
+export interface BrowserDriver {
+  /** Computes a run's hash in the browser. Available only on the engine test page. */
   readonly hashOf: (run: Run) => Promise<string>;
-  /** What stands there now; '' while there is no such element. */
+  /** Returns the element's current text, or '' if no element matches. */
   readonly textOf: (selector: string) => Promise<string>;
-  /** Presses the first button whose text begins so, if there is one. */
+  /** Clicks the first button whose text starts with `text`, if any. */
   readonly press: (text: string) => Promise<unknown>;
   readonly close: () => Promise<void>;
 }
@@ -22,7 +22,7 @@ declare global {
   }
 }
 
-/** Runs in the page. */
+/** Runs in the browser, so it must not use anything from this module. */
 function press(text: string): void {
   const buttons = [...document.querySelectorAll('button')];
   buttons.find((button) => button.textContent.trim().startsWith(text))?.click();
@@ -37,7 +37,7 @@ async function byPuppeteer(
   browser: 'chrome' | 'firefox',
   executablePath: string,
   address: string,
-): Promise<Opened> {
+): Promise<BrowserDriver> {
   const args = browser === 'chrome' ? [...CHROMIUM_ARGUMENTS] : [];
   const opened = await launch({ browser, executablePath, headless: true, args });
   const page = await opened.newPage();
@@ -53,7 +53,6 @@ async function byPuppeteer(
   };
 }
 
-/** A port that nobody listens on. */
 function freePort(): Promise<number> {
   return new Promise((resolve) => {
     const server = createServer().listen(0, '127.0.0.1', () => {
@@ -63,11 +62,11 @@ function freePort(): Promise<number> {
   });
 }
 
-/** WebKit speaks WebDriver: requests over HTTP, and no package is needed for so few. */
-async function openWebKit(address: string): Promise<Opened> {
+/** Drives WebKit with plain WebDriver HTTP requests; too few are needed to justify a library. */
+async function openWebKit(address: string): Promise<BrowserDriver> {
   const { driver, browser, screen } = found('WebKit', 'webkit2gtk-driver xvfb xauth', findWebKit());
   const port = await freePort();
-  // In a group of its own, so that the screen and the browser end with it.
+  // Use a separate process group, so that the virtual display and browser are killed with the driver.
   const host = spawn(screen, ['-a', driver, `--port=${port}`], {
     detached: true,
     stdio: 'ignore',
@@ -87,7 +86,7 @@ async function openWebKit(address: string): Promise<Opened> {
   try {
     const options = { binary: browser, args: ['--automation'] };
     const capabilities = { alwaysMatch: { 'webkitgtk:browserOptions': options } };
-    const session = await patiently(() => ask('POST', '', { capabilities }));
+    const session = await retryUntilListening(() => ask('POST', '', { capabilities }));
     const id = `/${(session as { readonly sessionId: string }).sessionId}`;
     await ask('POST', `${id}/timeouts`, { script: 600_000 });
     await ask('POST', `${id}/url`, { url: address });
@@ -118,13 +117,13 @@ async function openWebKit(address: string): Promise<Opened> {
   }
 }
 
-/** Until it listens. */
-async function patiently<T>(act: () => Promise<T>): Promise<T> {
+/** Retries `request` until the WebDriver server accepts connections, for up to about 10 s. */
+async function retryUntilListening<T>(request: () => Promise<T>): Promise<T> {
   for (let tries = 0; ; tries++) {
     try {
-      return await act();
+      return await request();
     } catch (error) {
-      // What was answered is an answer; only a refused connection is worth another try.
+      // Retry only a refused connection (a TypeError from `fetch`), not an error response.
       if (!(error instanceof TypeError) || tries === 100) throw error;
       await new Promise((resolve) => {
         setTimeout(resolve, 100);
@@ -133,7 +132,7 @@ async function patiently<T>(act: () => Promise<T>): Promise<T> {
   }
 }
 
-export const BROWSERS: Readonly<Record<string, (address: string) => Promise<Opened>>> = {
+export const BROWSERS: Readonly<Record<string, (address: string) => Promise<BrowserDriver>>> = {
   Chromium: (address) =>
     byPuppeteer('chrome', found('Chromium', 'chromium', findChromium()), address),
   Firefox: (address) =>

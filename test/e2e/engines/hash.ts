@@ -1,4 +1,4 @@
-/** A run to its end, as its hash: the same in Node and in every browser's worker. */
+/** Simulates a run to its end and returns its event count and trace hash. */
 import { createSimulation } from '../../../src/engine/index.ts';
 import type { Run } from '../../../src/engine/index.ts';
 

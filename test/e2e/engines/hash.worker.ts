@@ -1,4 +1,4 @@
-/** The worker of the page that is opened in every browser: a run comes in, its hash goes out. */
+/** Worker of the cross-browser test page: receives a run and replies with its hash. */
 import type { Run } from '../../../src/engine/index.ts';
 import { hashOf } from './hash.ts';
 

@@ -1,4 +1,4 @@
-/** The page that is opened in every browser: whoever drives it asks for the hashes of runs. */
+/** Cross-browser test page: exposes `window.hashOf`, which hashes a run in a worker. */
 import type { Run } from '../../../src/engine/index.ts';
 
 const worker = new Worker(new URL('./hash.worker.ts', import.meta.url), { type: 'module' });

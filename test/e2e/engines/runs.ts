@@ -1,9 +1,9 @@
-/** Twenty runs that together use all of the engine, and the hash that each has wherever it is played. */
+/** Twenty runs that together exercise the whole engine, for comparing hashes across browsers. */
 import { readFileSync, readdirSync } from 'node:fs';
 import { ENGINE_REVISION } from '../../../src/engine/index.ts';
 import type { Mode, Run, Scenario } from '../../../src/engine/index.ts';
 import { drawRun } from '../../../src/engine/swarm/draw.ts';
-import { ANYTHING } from '../../../src/engine/swarm/profile.ts';
+import { DEFAULT_PROFILE } from '../../../src/engine/swarm/profile.ts';
 
 const BUILT_IN = ['mumbai-island-cut', 'india-dc-cut'] as const;
 const MODES: readonly Mode[] = ['cp', 'ap', 'tunable'];
@@ -20,12 +20,12 @@ const runOf = (scenario: Run['scenario'], mode?: Mode): Run => ({
 });
 
 const builtIn = BUILT_IN.flatMap((name) => MODES.map((mode) => runOf(name, mode)));
-/** Latencies of several kinds: their logarithms are the engine's own. */
+/** These scenarios use several latency distributions, which exercise the engine's own logarithm. */
 const published = readdirSync(PUBLISHED).map((name) =>
   runOf(JSON.parse(readFileSync(new URL(name, PUBLISHED), 'utf8')) as Scenario),
 );
 const drawn = Array.from({ length: ALL - builtIn.length - published.length }, (_, i) =>
-  drawRun(i + 1, ANYTHING),
+  drawRun(i + 1, DEFAULT_PROFILE),
 );
 
 export const RUNS: readonly Run[] = [...builtIn, ...published, ...drawn];

@@ -1,12 +1,12 @@
-/** axe on the page as it stands, in light and in dark. */
+/** Runs axe on the current page in the light and dark themes. */
 import type { Page } from '@playwright/test';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
 const AXE = fileURLToPath(new URL('../../../node_modules/axe-core/axe.min.js', import.meta.url));
 const TAGS = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
-/** Of the two themes only the colours differ. */
-const ASKED = [
+/** The themes differ only in colour, so the dark pass runs only the colour rules. */
+const AXE_PASSES = [
   ['light', { type: 'tag', values: TAGS }],
   ['dark', { type: 'rule', values: ['color-contrast', 'link-in-text-block'] }],
 ] as const;
@@ -17,7 +17,7 @@ interface AxeFinding {
   readonly nodes: readonly { readonly target: readonly unknown[]; readonly html: string }[];
 }
 
-/** What flips on a sign is two texts until it has: axe would read both. */
+/** Waits for finite animations: a flipping value label holds two texts, and axe would read both. */
 async function settled(): Promise<void> {
   const moving = document
     .getAnimations()
@@ -25,17 +25,17 @@ async function settled(): Promise<void> {
   await Promise.allSettled(moving.map(({ finished }) => finished));
 }
 
-/** What axe finds wrong on the page as it stands, one line a finding, in light and in dark. */
-export async function findings(page: Page): Promise<string[]> {
+/** Returns one line per axe violation on the current page, in both themes. */
+export async function axeViolations(page: Page): Promise<string[]> {
   const found: string[] = [];
-  for (const [colorScheme, runOnly] of ASKED) {
+  for (const [colorScheme, runOnly] of AXE_PASSES) {
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
     await page.evaluate(settled);
-    const violations = await page.evaluate(async (asked) => {
+    const violations = await page.evaluate(async (selection) => {
       const { axe } = globalThis as unknown as {
         axe: { run: (options: object) => Promise<{ violations: AxeFinding[] }> };
       };
-      const result = await axe.run({ runOnly: asked, resultTypes: ['violations'] });
+      const result = await axe.run({ runOnly: selection, resultTypes: ['violations'] });
       return result.violations.map(({ id, impact, nodes }) => ({
         id,
         impact,
@@ -51,8 +51,8 @@ export async function findings(page: Page): Promise<string[]> {
   return found;
 }
 
-/** Brings axe into the page, once a page. */
-export async function withAxe(page: Page): Promise<void> {
-  // A script of its own is none that the page's policy knows: this way is the debugger's.
+/** Injects axe into the page. Call once per page load. */
+export async function injectAxe(page: Page): Promise<void> {
+  // Use `evaluate`, which runs through the debugger: the page's CSP would block a script tag.
   await page.evaluate(readFileSync(AXE, 'utf8'));
 }

@@ -1,28 +1,28 @@
-/** One's own system, by the names its editor says aloud. */
+/** Helpers that drive the scenario editor by its accessible names. */
 import { expect } from '@playwright/test';
 import type { Locator, Page } from '@playwright/test';
 import { readFileSync } from 'node:fs';
-import { en } from '../../../src/words/editor/en.ts';
-import type { EditorMessages } from '../../../src/words/editor/en.ts';
-import { hi } from '../../../src/words/editor/hi.ts';
-import { hiLatn } from '../../../src/words/editor/hi-latn.ts';
-import { en as page } from '../../../src/words/en.ts';
-import type { WordsLanguage } from '../../../src/words/load.ts';
+import { en } from '../../../src/i18n/editor/en.ts';
+import type { EditorMessages } from '../../../src/i18n/editor/en.ts';
+import { hi } from '../../../src/i18n/editor/hi.ts';
+import { hiLatn } from '../../../src/i18n/editor/hi-latn.ts';
+import { en as page } from '../../../src/i18n/en.ts';
+import type { Language } from '../../../src/i18n/load.ts';
 import { CATALOGUES } from './languages.ts';
 
-export const EDITOR_WORDS: Readonly<Record<WordsLanguage, EditorMessages>> = {
+export const EDITOR_WORDS: Readonly<Record<Language, EditorMessages>> = {
   en,
   'hi-Latn': hiLatn,
   hi,
 };
 
-/** A finger or a mouse, whichever the page has. */
+/** Taps on a touch screen, otherwise clicks. */
 export async function press(on: Page, target: Locator): Promise<void> {
   const touch = await on.evaluate(() => matchMedia('(pointer: coarse)').matches);
   await (touch ? target.tap() : target.click());
 }
 
-export async function openEditor(on: Page, language: WordsLanguage = 'en'): Promise<Locator> {
+export async function openEditor(on: Page, language: Language = 'en'): Promise<Locator> {
   const words = CATALOGUES[language];
   await press(on, on.getByRole('button', { name: words.bar.more, exact: true }));
   const more = on.getByRole('dialog', { name: words.bar.more });
@@ -37,7 +37,7 @@ export async function begin(on: Page, editor: Locator, what: string): Promise<vo
   await press(on, editor.getByRole('button', { name: en.begin.open, exact: true }));
 }
 
-/** Unfolds a section, if it is folded. */
+/** Expands an editor section if it is collapsed, and returns it. */
 export async function unfold(
   on: Page,
   editor: Locator,
@@ -52,7 +52,7 @@ export async function unfold(
   return part;
 }
 
-/** What a button that saves a file gives. */
+/** Presses a save button and returns the downloaded file. */
 export async function saved(on: Page, button: Locator): Promise<{ path: string; text: string }> {
   const [download] = await Promise.all([on.waitForEvent('download'), press(on, button)]);
   const path = await download.path();

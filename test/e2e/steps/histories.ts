@@ -1,50 +1,50 @@
-/** The panels that judge histories, by the handles a visitor has. */
+/** Helpers that drive the history checker and consistency models panels. */
 import { expect } from '@playwright/test';
 import type { Locator, Page } from '@playwright/test';
 import { CONSISTENCY_MODELS } from '../../../src/engine/index.ts';
 import type { ConsistencyModel } from '../../../src/engine/index.ts';
-import { rows } from '../../../src/ui/panels/judge/rows.ts';
-import { en as judgeEn } from '../../../src/words/judge/en.ts';
-import type { JudgeMessages } from '../../../src/words/judge/en.ts';
-import { hiLatn as judgeHiLatn } from '../../../src/words/judge/hi-latn.ts';
-import { hi as judgeHi } from '../../../src/words/judge/hi.ts';
-import type { WordsLanguage } from '../../../src/words/load.ts';
+import { rows } from '../../../src/ui/panels/consistency/rows.ts';
+import { en as judgeEn } from '../../../src/i18n/consistency/en.ts';
+import type { JudgeMessages } from '../../../src/i18n/consistency/en.ts';
+import { hiLatn as judgeHiLatn } from '../../../src/i18n/consistency/hi-latn.ts';
+import { hi as judgeHi } from '../../../src/i18n/consistency/hi.ts';
+import type { Language } from '../../../src/i18n/load.ts';
 import { openMenu, rowOf } from './page.ts';
 
-export interface Tongue {
+export interface CheckerCatalogue {
   readonly says: JudgeMessages;
 }
 
-export const TONGUES: Readonly<Record<WordsLanguage, Tongue>> = {
+export const CHECKER_CATALOGUES: Readonly<Record<Language, CheckerCatalogue>> = {
   en: { says: judgeEn },
   'hi-Latn': { says: judgeHiLatn },
   hi: { says: judgeHi },
 };
 
-/** Opens "Check a history" from its door. */
-export async function openHistories(page: Page, language: WordsLanguage = 'en'): Promise<Locator> {
+/** Opens "Check a history" from the More menu. */
+export async function openHistories(page: Page, language: Language = 'en'): Promise<Locator> {
   await openMenu({ page }, language);
-  const { says } = TONGUES[language];
+  const { says } = CHECKER_CATALOGUES[language];
   await rowOf({ page }, rows.histories.label[language].title).click();
   const panel = page.getByRole('dialog', { name: says.title });
   await expect(panel).toBeVisible();
   return panel;
 }
 
-/** Puts a file into the panel's own field, and waits until all of it is judged. */
+/** Uploads a file to the panel and waits until all its histories are checked. */
 export async function check(panel: Locator, name: string, text: string): Promise<void> {
   const file = { name, mimeType: 'text/plain', buffer: Buffer.from(text) };
   await panel.locator('input[type=file]').setInputFiles(file);
-  await judged(panel);
+  await waitForVerdicts(panel);
 }
 
-export async function judged(panel: Locator): Promise<void> {
+export async function waitForVerdicts(panel: Locator): Promise<void> {
   await expect(panel.locator('.panel-lead').first()).not.toBeEmpty();
   await expect(panel.locator('progress')).toHaveCount(0);
 }
 
-/** The promises that the ladder in an open panel says are broken. */
-export async function brokenIn(panel: Locator): Promise<readonly ConsistencyModel[]> {
+/** Returns the consistency models that the open panel marks as violated. */
+export async function violatedModelsIn(panel: Locator): Promise<readonly ConsistencyModel[]> {
   await expect(panel.locator('.ladder li[data-promise]')).toHaveCount(CONSISTENCY_MODELS.length);
   const found = await panel
     .locator('.ladder li[data-standing=broken]')

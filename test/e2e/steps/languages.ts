@@ -1,24 +1,24 @@
-/** The catalogues the page speaks from: expected words are never copied into a test. */
+/** The app's own message catalogues, so that tests need not hard-code expected text. */
 import type { Page } from '@playwright/test';
-import { en } from '../../../src/words/en.ts';
-import type { Messages } from '../../../src/words/en.ts';
-import { hiLatn } from '../../../src/words/hi-latn.ts';
-import { hi } from '../../../src/words/hi.ts';
-import type { WordsLanguage } from '../../../src/words/load.ts';
+import { en } from '../../../src/i18n/en.ts';
+import type { Messages } from '../../../src/i18n/en.ts';
+import { hiLatn } from '../../../src/i18n/hi-latn.ts';
+import { hi } from '../../../src/i18n/hi.ts';
+import type { Language } from '../../../src/i18n/load.ts';
 
-export const CATALOGUES: Readonly<Record<WordsLanguage, Messages>> = {
+export const CATALOGUES: Readonly<Record<Language, Messages>> = {
   en,
   'hi-Latn': hiLatn,
   hi,
 };
 
-/** A reader who chose this language earlier: a link opens in it, whatever its sender spoke. */
-export const speak = (
+/** Stores a language preference before the page loads. It overrides the language in a link. */
+export const presetLanguage = (
   page: Page,
-  language: WordsLanguage,
+  language: Language,
   openingSeen: boolean,
 ): Promise<unknown> =>
   page.addInitScript(
-    (kept) => (localStorage['cap-local'] = kept),
+    (stored) => (localStorage['cap-local'] = stored),
     JSON.stringify({ language, openingSeen }),
   );

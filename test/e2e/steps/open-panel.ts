@@ -1,6 +1,6 @@
 /**
- * Any panel, whatever door it has at this size and in this state: through the page's own store, found
- * where React keeps it. The doors themselves are tried by other tests.
+ * Calls an action of the app's store, found through React's fiber tree. This lets a test open any panel at any
+ * screen size; other tests cover the buttons that open panels. Runs in the browser.
  */
 import { expect } from '@playwright/test';
 import type { Page } from '@playwright/test';
@@ -33,7 +33,7 @@ export async function openPanel(page: Page, panel: Panel | null): Promise<void> 
   else await expect(dialog).toBeVisible();
 }
 
-/** Closes a link's banner, which stands in place of some of the bar's controls, whether it is drawn yet or not. */
+/** Dismisses the shared-link banner, which replaces some of the bar's controls, even if not yet rendered. */
 export async function closeBanner(page: Page): Promise<void> {
   expect(await page.evaluate(call, ['playSent', false] as const)).toBe(true);
 }

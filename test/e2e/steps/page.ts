@@ -1,26 +1,26 @@
-/** What a visitor finds on the page, by the names it says aloud in the language it speaks. */
+/** Locators for the page's parts, by their accessible names in the current language. */
 import { expect } from '@playwright/test';
 import type { Locator, Page } from '@playwright/test';
 import { MUMBAI_FIBRES } from '../../../src/engine/scenario/library/mumbai.ts';
 import type { Mode } from '../../../src/engine/index.ts';
-import { TRAFFIC_KEY } from '../../../src/store/files/saved.ts';
-import type { Traffic } from '../../../src/store/state/state.ts';
-import type { Messages } from '../../../src/words/en.ts';
-import { rupees } from '../../../src/words/format.ts';
-import { LANGUAGES } from '../../../src/words/load.ts';
-import type { WordsLanguage } from '../../../src/words/load.ts';
+import { TRAFFIC_KEY } from '../../../src/store/persistence/saved.ts';
+import type { TrafficLevel } from '../../../src/store/state/state.ts';
+import type { Messages } from '../../../src/i18n/en.ts';
+import { rupees } from '../../../src/i18n/format.ts';
+import { LANGUAGE_CHOICES } from '../../../src/i18n/load.ts';
+import type { Language } from '../../../src/i18n/load.ts';
 import {
   fibreName,
   homeName,
   personName,
   placeName,
   shortPlaceName,
-} from '../../../src/words/names.ts';
+} from '../../../src/i18n/names.ts';
 import { CATALOGUES } from './languages.ts';
 
 export type Person = 'asha' | 'ravi';
 
-/** What a sign says beside its place. */
+/** What a replica's value label on the map shows, apart from the site name. */
 export interface SignFacts {
   readonly rupees: number;
   readonly leads?: boolean;
@@ -31,20 +31,16 @@ export interface SignFacts {
 export interface Visit {
   readonly page: Page;
   readonly words: Messages;
-  readonly language: WordsLanguage;
+  readonly language: Language;
 }
 
-/** Opens the page and chooses the language on its chips. */
-export async function visit(
-  page: Page,
-  language: WordsLanguage = 'en',
-  address = '/',
-): Promise<Visit> {
-  // The first still is looked at while the script is on its way.
+/** Opens the page and selects `language`. */
+export async function visit(page: Page, language: Language = 'en', address = '/'): Promise<Visit> {
+  // Do not wait for the script, so that tests can see the static first frame.
   await page.goto(address, { waitUntil: 'commit' });
   if (language !== 'en') {
-    const name = LANGUAGES.find(({ id }) => id === language)?.name ?? '';
-    // The still's chips are radios; the page's own take their place with the script.
+    const name = LANGUAGE_CHOICES.find(({ id }) => id === language)?.name ?? '';
+    // Retry: the static first frame has radios, which become buttons only when the script loads.
     await expect(async () => {
       await button({ page }, name).first().click();
       await expect(page.locator('html')).toHaveAttribute('lang', language, { timeout: 500 });
@@ -58,17 +54,17 @@ type On = Pick<Visit, 'page'>;
 export const button = ({ page }: On, name: string): Locator =>
   page.getByRole('button', { name, exact: true });
 
-/** A language's chip on the first still, before the script. */
+/** Locates a language option on the static first frame, before the script loads. */
 export const earlyLanguage = ({ page }: On, name: string): Locator =>
   page.getByRole('radio', { name, exact: true });
 
-/** Skip on the first still, before the script. */
+/** Locates Skip on the static first frame, before the script loads. */
 export const earlySkip = ({ page, words }: Pick<Visit, 'page' | 'words'>): Locator =>
   page.getByRole('checkbox', { name: words.buttons.skip, exact: true });
 
 export const caption = ({ page }: On): Locator => page.locator('p.caption');
 
-/** A sign is called by the name it shows: the short one where room is short. */
+/** Locates a replica's value label by its accessible name, which uses the full or the short site name. */
 export const sign = ({ page, words }: Visit, host: string, facts: SignFacts): Locator => {
   const called = (place: string): Locator =>
     page.getByRole('button', {
@@ -105,7 +101,7 @@ export const phone = ({ page, words }: Visit, person: Person): Locator =>
     exact: true,
   });
 
-/** The balance on a phone: pressing it opens the operation it came from. */
+/** Locates the balance on a phone, a button that opens the operation it came from. */
 export const balance = (on: Visit, person: Person, amount: number): Locator =>
   phone(on, person).getByRole('button', {
     name: on.words.phone.behindBalance({ name: personName(on.words, person), balance: amount }),
@@ -126,21 +122,21 @@ export const checkButton = (on: Visit, person: Person): Locator =>
     exact: true,
   });
 
-/** The opening's board; afterwards the dashboard has its place. */
+/** Locates the opening's verdict. In free play the dashboard replaces it. */
 export const verdict = ({ page, words }: Visit): Locator =>
   page.getByRole('region', { name: words.verdict.label, exact: true });
 
-/** By its term: room view leaves out the gloss. */
-export const rule = ({ page, words }: Visit, mode: Mode): Locator =>
+/** Locates a mode's radio button by its technical name, since presenter view omits the description. */
+export const modeRadio = ({ page, words }: Visit, mode: Mode): Locator =>
   page
     .getByRole('group', { name: words.rule.ask })
     .getByRole('radio', { name: new RegExp(`^${words.rules[mode].term}`) });
 
-/** The part of the switch a hand presses: the radio's own label. */
-export const ruleLabel = ({ page, words }: Visit, mode: Mode): Locator =>
+/** Locates the clickable label of a mode's radio button. */
+export const modeRadioLabel = ({ page, words }: Visit, mode: Mode): Locator =>
   page.locator('label', { hasText: words.rules[mode].name });
 
-/** The plate of one side of the network. */
+/** Locates the map label of one side of a partition. */
 export const chip = ({ page }: On, group: string): Locator =>
   page.locator(`.map-chip[data-group="${group}"]`);
 
@@ -148,41 +144,40 @@ export const counter = ({ page }: On): Locator => page.locator('.map-counter');
 
 export const panel = ({ page }: On): Locator => page.getByRole('dialog');
 
-export async function openMenu(on: On, language: WordsLanguage = 'en'): Promise<void> {
+export async function openMenu(on: On, language: Language = 'en'): Promise<void> {
   await button(on, CATALOGUES[language].bar.more).click();
 }
 
-/** A link of the header, or of the switch on the map. */
+/** Locates a navigation link in the header or in the switch on the map. */
 export const destination = ({ page }: On, name: string): Locator =>
   page.getByRole('navigation').getByRole('link', { name, exact: true });
 
-/** Chooses a language in the header's menu. */
-export async function chooseLanguage({ page }: On, language: WordsLanguage): Promise<void> {
+export async function chooseLanguage({ page }: On, language: Language): Promise<void> {
   const menu = page.locator('.language-menu');
   await menu.locator('summary').click();
   await menu.locator(`button[lang=${language}]`).click();
 }
 
-/** A row of the menu, by how its name begins. */
+/** Locates a row of the open menu whose name starts with `title`. */
 export const rowOf = (on: On, title: string): Locator =>
   panel(on).getByRole('button', { name: new RegExp(`^${title}`) });
 
-/** The rows of the operations an open panel lists. */
+/** Locates the rows of the operations table in the open panel. */
 export const operationRows = (on: On): Locator => panel(on).locator('tbody tr');
 
-/** From now on a playground in this tab starts idle, as after a press on Off. */
+/** Makes free play in this tab start without traffic, as if the user had chosen Off. */
 export const withoutTraffic = ({ page }: On): Promise<void> =>
   page.evaluate((key) => sessionStorage.setItem(key, 'off'), TRAFFIC_KEY);
 
-/** A level of the bar's traffic control. */
-export const traffic = ({ page, words }: Visit, level: Traffic): Locator =>
+/** Locates one option of the bar's traffic control. */
+export const traffic = ({ page, words }: Visit, level: TrafficLevel): Locator =>
   page
     .getByRole('radiogroup', { name: words.traffic.label })
     .getByRole('radio', { name: words.traffic[level], exact: true });
 
 /**
- * Leaves the opening for free play and waits until the stage is there for hands. The playground is idle,
- * unless `traffic` asks for the light traffic that a visitor gets.
+ * Skips the opening and waits until free play accepts input. There is no traffic unless `traffic` is set, which
+ * keeps the default light traffic.
  */
 export async function skip(on: Visit, options: { readonly traffic?: boolean } = {}): Promise<void> {
   if (options.traffic !== true) await withoutTraffic(on);

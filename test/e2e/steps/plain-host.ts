@@ -1,4 +1,4 @@
-/** A host that serves files and knows nothing of pages. */
+/** A minimal static file server, like a generic web host. */
 import { createReadStream, existsSync, statSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { Server } from 'node:http';
@@ -17,7 +17,7 @@ const TYPES: Readonly<Record<string, string>> = {
   '.woff2': 'font/woff2',
 };
 
-/** The built files under a sub-path and nothing else, with no header but their type. */
+/** Serves only the built files, under a sub-path, with no header but Content-Type. */
 export async function serveUnderSubPath(): Promise<{ server: Server; url: string }> {
   const server = createServer((request, response) => {
     const path = new URL(request.url ?? '/', 'http://localhost').pathname;

@@ -1,7 +1,6 @@
-/** Whoever sits at the back of a hall: what he cannot read. */
 import type { Page } from '@playwright/test';
 
-/** Every text in sight, on maps as well, that is smaller than `least` pixels. */
+/** Lists all visible text, including on maps, whose font is smaller than `least` px. */
 export const smallText = (page: Page, least = 24): Promise<string[]> =>
   page.evaluate(
     (size) =>
@@ -14,7 +13,7 @@ export const smallText = (page: Page, least = 24): Promise<string[]> =>
         .filter((one) => one.checkVisibility({ visibilityProperty: true, opacityProperty: true }))
         .filter((one) => {
           const { width, height } = one.getBoundingClientRect();
-          // What is there for screen readers alone is a pixel large; icons are no text.
+          // Skip screen-reader-only text, which is one pixel in size, and icons.
           return width > 2 && height > 2 && !one.closest('svg .icon');
         })
         .filter((one) => Number.parseFloat(getComputedStyle(one).fontSize) < size)

@@ -1,12 +1,12 @@
-/** Real strokes over the map as rendered: its cables are read from the page, not computed. */
+/** Helpers that draw strokes on the map, using cable geometry read from the rendered page. */
 import { expect } from '@playwright/test';
 import type { CDPSession, Page } from '@playwright/test';
-import type { CableCurve } from '../../../src/view/cable-curve.ts';
-import { distance, mix } from '../../../src/view/geometry.ts';
-import type { Point } from '../../../src/view/geometry.ts';
-import { straightStroke } from '../../../src/view/straight-stroke.ts';
+import type { CableCurve } from '../../../src/render/cable-curve.ts';
+import { distance, lerpPoint } from '../../../src/render/geometry.ts';
+import type { Point } from '../../../src/render/geometry.ts';
+import { straightStroke } from '../../../src/render/straight-stroke.ts';
 
-/** How far a hand starts before the first cable and goes on after the last. */
+/** How far a stroke extends beyond the first and last cable, in px. */
 const OVERSHOOT = 26;
 const MOVES = 14;
 
@@ -15,10 +15,10 @@ interface Rendered {
   readonly nodes: Readonly<Record<string, Point>>;
 }
 
-/** The page's own map; beside others, each has a place of its own. */
+/** Selector of the single map. Side by side, callers pass a selector for one system's map. */
 const MAP = '.map-stage';
 
-/** Cables and nodes in pixels of the page. */
+/** Reads the map's cables and nodes from the page, in viewport pixels. */
 export async function rendered(page: Page, map = MAP): Promise<Rendered> {
   const drawn = await page.evaluate((selector) => {
     const stage = document.querySelector(selector)!;
@@ -54,7 +54,7 @@ export async function rendered(page: Page, map = MAP): Promise<Rendered> {
   return { cables, nodes: Object.fromEntries(drawn.nodes.map(({ host, at }) => [host, at])) };
 }
 
-/** The straight line that cuts exactly these cables. */
+/** Returns the points of a straight stroke that crosses exactly these cables. */
 export async function lineAcross(
   page: Page,
   fibres: readonly string[],
@@ -66,7 +66,7 @@ export async function lineAcross(
   return along([stroke.from, stroke.to]);
 }
 
-/** A closed line round one host, too near for any other. */
+/** Returns the points of a circle of `radius` px around a host. */
 export async function loopAround(page: Page, host: string, radius: number): Promise<Point[]> {
   const centre = (await rendered(page)).nodes[host];
   if (!centre) throw new Error(`no sign of ${host}`);
@@ -77,10 +77,10 @@ export async function loopAround(page: Page, host: string, radius: number): Prom
 }
 
 function along(corners: readonly [Point, Point]): Point[] {
-  return Array.from({ length: MOVES + 1 }, (_, i) => mix(corners[0], corners[1], i / MOVES));
+  return Array.from({ length: MOVES + 1 }, (_, i) => lerpPoint(corners[0], corners[1], i / MOVES));
 }
 
-/** A hand that can draw: down at the first point, along the others, up. */
+/** A pointer that can draw a stroke: mouse or finger. */
 export interface Pen {
   readonly down: (at: Point) => Promise<void>;
   readonly move: (at: Point) => Promise<void>;
@@ -99,13 +99,13 @@ export function mouse(page: Page): Pen {
 }
 
 export interface Finger extends Pen {
-  /** A second finger comes down while the first one draws. */
+  /** Puts down a second finger while the first is still down. */
   readonly second: (at: Point) => Promise<void>;
-  /** All fingers that are down move at once. */
+  /** Moves all fingers at once, to one point each. */
   readonly all: (at: Point[]) => Promise<void>;
 }
 
-/** Touches as the browser itself gets them from a screen. */
+/** Returns a touch pointer that sends real touch events through the DevTools protocol. */
 export async function finger(page: Page): Promise<Finger> {
   const session: CDPSession = await page.context().newCDPSession(page);
   let held: Point[] = [];
@@ -130,7 +130,7 @@ export async function finger(page: Page): Promise<Finger> {
   };
 }
 
-/** Draws the line; `before` looks at the page while the hand is still down. */
+/** Draws a stroke through the points of `line`. Calls `before` just before releasing the pointer. */
 export async function draw(
   pen: Pen,
   line: readonly Point[],
@@ -144,7 +144,7 @@ export async function draw(
   await pen.up();
 }
 
-/** Strokes of a finger start on the map and away from the edges that belong to the system. */
+/** Asserts that every point lies inside the map. */
 export async function expectInsideMap(page: Page, line: readonly Point[]): Promise<void> {
   const box = await page.locator('.map-stage').boundingBox();
   if (!box) throw new Error('no map');

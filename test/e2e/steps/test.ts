@@ -1,16 +1,13 @@
-/**
- * The `test` of every browser test: besides what it says itself, each fails when anything broke the
- * page's Content Security Policy, in whichever window.
- */
+/** The `test` fixture for browser tests. It also fails on any Content Security Policy violation in any window. */
 import { expect, test as plain } from '@playwright/test';
 import type { BrowserContext } from '@playwright/test';
 
 export { expect, test as unguarded } from '@playwright/test';
 
-/** What the browser itself writes, and what the page hears of it. */
+/** Matches CSP errors logged by the browser, and those logged by the listener below. */
 const BROKEN = /content security policy|securitypolicyviolation|trusted ?(type|script|html)/i;
 
-/** Collects what broke a policy in any window of `context`. */
+/** Appends to `broken` every CSP violation in any window of `context`. */
 export async function watchPolicy(context: BrowserContext, broken: string[]): Promise<void> {
   context.on('console', (message) => {
     if (BROKEN.test(message.text())) broken.push(message.text());
@@ -27,7 +24,7 @@ export const test = plain.extend<{ policyKept: void }>({
   policyKept: [
     async ({ browser }, use) => {
       const broken: string[] = [];
-      // Sent before anything that the test asks of its new window.
+      // No need to await: the setup is sent before any command from the test to the new context.
       const watch = (context: BrowserContext): void => void watchPolicy(context, broken);
       browser.on('context', watch);
       await use();

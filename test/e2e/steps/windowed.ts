@@ -1,4 +1,4 @@
-/** A window in full screen cannot be resized, so room view is tried as in a browser that refuses full screen. */
+/** Makes `requestFullscreen` fail, so that presenter view can be resized: a full-screen window cannot be. */
 import type { Page } from '@playwright/test';
 
 export async function stayWindowed(page: Page): Promise<void> {

@@ -1,25 +1,38 @@
-/** Terminals that approve offline, and orders that wait for a batch: each rule, and a mistake that breaks it. */
+/** Tests card terminals that approve offline and NEFT orders settled in batches, each also against buggy variants. */
 import { describe, expect, test } from 'vitest';
-import { clearing } from '../../../src/engine/data/clearing/record.ts';
-import { orders, terminal } from '../../../src/engine/data/flow/record.ts';
-import type { Call, Kind } from '../../../src/engine/data/record.ts';
+import { clearing } from '../../../src/engine/datatypes/clearing/record.ts';
+import { orders, terminal } from '../../../src/engine/datatypes/flow/record.ts';
+import type { Call, Kind } from '../../../src/engine/datatypes/record.ts';
 import { ENGINE_REVISION } from '../../../src/engine/index.ts';
 import type { Scenario } from '../../../src/engine/index.ts';
-import { askAgain, refuse, want } from '../../../src/engine/protocol/raft/errands.ts';
-import type { Errands } from '../../../src/engine/protocol/raft/errands.ts';
+import {
+  retryDueCalls,
+  retryCallSoon,
+  syncCalls,
+} from '../../../src/engine/protocol/raft/outbound-calls.ts';
+import type { OutboundCalls } from '../../../src/engine/protocol/raft/outbound-calls.ts';
 import { resolveScenario } from '../../../src/engine/scenario/settings.ts';
-import { billOf } from '../../../src/engine/scenario/bill.ts';
-import { A_OFF, balancesOf, cards, neft, script, stageOf, started, wallet } from './stories.ts';
-import type { Kinds } from './stories.ts';
+import { reconcile } from '../../../src/engine/scenario/reconciliation.ts';
+import {
+  A_OFF,
+  balancesOf,
+  cards,
+  neft,
+  script,
+  threeCityScenario,
+  started,
+  wallet,
+} from './random-runs.ts';
+import type { Kinds } from './random-runs.ts';
 
 const without = (kind: Kind, leftOut: (call: Call) => boolean): Kind => ({
   ...kind,
   calls: (content, key) => kind.calls!(content, key).filter((call) => !leftOut(call)),
 });
 
-describe('a terminal that is cut off', () => {
+describe('a partitioned card terminal', () => {
   function sales(kinds: Kinds = {}) {
-    const run = started(stageOf(cards(5000, 500)), 1, kinds);
+    const run = started(threeCityScenario(cards(5000, 500)), 1, kinds);
     const { act, pay, answers } = script(run);
     act(2000, { kind: 'cut', fibres: A_OFF });
     [501, 500, 500, 500, 499, 2, 1].forEach((amount, i) => pay(4000 + 2500 * i, 'cards-a', amount));
@@ -31,7 +44,7 @@ describe('a terminal that is cut off', () => {
     left: [3000, 3000, 3000],
   };
 
-  test('approves up to Rs 500 a sale and Rs 2,000 in all, and each is taken once', () => {
+  test('approves up to Rs 500 per sale and Rs 2,000 in total, and each sale is debited once', () => {
     expect(sales()).toEqual(RIGHT);
   });
 
@@ -50,10 +63,10 @@ describe('a terminal that is cut off', () => {
           ),
       },
     ],
-  ])('found out: %s', (_, mistaken) => {
-    // The issuer hears the terminal, and is not heard: what is asked for is done.
-    const unheard = (kinds: Kinds) => {
-      const run = started(stageOf(cards(5000, 500)), 1, kinds);
+  ])('is detected as buggy if %s', (_, buggy) => {
+    // The issuer receives and applies the terminal's requests, but its replies are blocked.
+    const withRepliesBlocked = (kinds: Kinds) => {
+      const run = started(threeCityScenario(cards(5000, 500)), 1, kinds);
       const { act, pay, answers } = script(run);
       const pairs = ['b', 'c'].map((from): [string, string] => [from, 'a']);
       act(2000, { kind: 'block', pairs });
@@ -63,14 +76,16 @@ describe('a terminal that is cut off', () => {
       return { said: answers(20_000), left: balancesOf(run, 'cards') };
     };
     const right = [RIGHT, { said: ['partition-limit', 'ok'], left: [4600, 4600, 4600] }];
-    expect(unheard({})).toEqual(right[1]);
-    expect([sales({ terminal: mistaken }), unheard({ terminal: mistaken })]).not.toEqual(right);
+    expect(withRepliesBlocked({})).toEqual(right[1]);
+    expect([sales({ terminal: buggy }), withRepliesBlocked({ terminal: buggy })]).not.toEqual(
+      right,
+    );
   });
 });
 
-describe('orders', () => {
+describe('NEFT orders', () => {
   function paid(kinds: Kinds = {}) {
-    const run = started(stageOf(neft(1000)), 1, kinds);
+    const run = started(threeCityScenario(neft(1000)), 1, kinds);
     const { act, pay, answers } = script(run);
     const left: number[] = [];
     const look = (at: number): void => {
@@ -85,7 +100,7 @@ describe('orders', () => {
     act(7000, { kind: 'restart', host: 'a' });
     act(10_100, { kind: 'heal', fibres: A_OFF });
     for (const at of [3900, 4400, 11_900, 20_000]) look(at);
-    const conflicts = billOf(run).conflicts.map(({ kind, rupees }) => [kind, rupees]);
+    const conflicts = reconcile(run).conflicts.map(({ kind, rupees }) => [kind, rupees]);
     return { said: answers(20_000), left, conflicts };
   }
   const RIGHT = {
@@ -97,7 +112,7 @@ describe('orders', () => {
     ],
   };
 
-  test('are accepted at once, outlast a cut and a crash, and are paid with a batch while money lasts', () => {
+  test('are accepted at once, survive a partition and a crash, and are settled in batches while funds last', () => {
     expect(paid()).toEqual(RIGHT);
   });
 
@@ -129,57 +144,59 @@ describe('orders', () => {
       'a centre that pays at once',
       { clearing: { ...clearing, under: () => clearing.under!({ every: 50_000 }) } },
     ],
-  ])('found out: %s', (_, kinds) => {
+  ])('behave differently with an injected bug: %s', (_, kinds) => {
     expect(paid(kinds)).not.toEqual(RIGHT);
   });
 });
 
-test('a call of which several attempts are refused at once is still asked again', () => {
-  const errands: Errands = new Map();
+test('a call is still retried after two of its attempts are rejected at the same time', () => {
+  const errands: OutboundCalls = new Map();
   const asked: number[] = [];
   const out = { call: (_: string, __: unknown, attempt: number) => asked.push(attempt) };
-  const kernel = { ...out, note: () => undefined } as unknown as Parameters<typeof askAgain>[2];
+  const kernel = { ...out, note: () => undefined } as unknown as Parameters<
+    typeof retryDueCalls
+  >[2];
   const held = orders.change(orders.initial(0), { kind: 'pay', amount: 5 }, { replica: 0, id: 1 })!;
   const [call] = orders.calls!(held, 'neft:one');
-  want(errands, 'neft:one', [call!], 1, 0, kernel);
-  refuse(errands, errands.get(call!.id)!, 0);
-  refuse(errands, errands.get(call!.id)!, 0);
-  for (const seconds of [1, 4, 7]) askAgain(errands, seconds * 1_000_000, kernel);
+  syncCalls(errands, 'neft:one', [call!], 1, 0, kernel);
+  retryCallSoon(errands, errands.get(call!.id)!, 0);
+  retryCallSoon(errands, errands.get(call!.id)!, 0);
+  for (const seconds of [1, 4, 7]) retryDueCalls(errands, seconds * 1_000_000, kernel);
   expect(asked).toEqual([0, 1, 2, 3]);
 });
 
-describe('a scenario is refused, with the field at fault', () => {
+describe('validation rejects a scenario and names the field', () => {
   const faultOf = (scenario: Scenario, path: string, value: string | number | boolean) => {
     const run = { scenario, seed: 1, interventions: [], engineRevision: ENGINE_REVISION };
     const resolved = resolveScenario({ ...run, settings: [{ path, value }] });
     return resolved.ok ? null : resolved.problem.path;
   };
-  const stage = stageOf({ ...wallet({ join: 'merge' }), ...cards(), ...neft() });
+  const base = threeCityScenario({ ...wallet({ join: 'merge' }), ...cards(), ...neft() });
   test.each<[string, string | number]>([
     ['services.wallet.keys.wallet.limit', -1],
     ['services.wallet.keys.wallet.limit', 'half'],
     ['services.wallet.keys.wallet.every', 1_000_000],
     ['services.cards-a.keys.cards:one.limit', 'share'],
     ['services.neft.keys.neft:one.limit', 5],
-  ])('%s = %s', (path, value) => {
-    expect(faultOf(stage, path, value)).toBe(path);
+  ])('for the invalid setting %s = %s', (path, value) => {
+    expect(faultOf(base, path, value)).toBe(path);
   });
 
-  test('an order book whose account no clearing centre keeps', () => {
-    expect(faultOf(stage, 'services.cards-a.keys.cards:one.limit', 0)).toBeNull();
-    expect(faultOf(stage, 'services.neft-a.keys.neft:one.kind', 'terminal')).toBe(
+  test('for a terminal whose key is held by a clearing centre instead of an account', () => {
+    expect(faultOf(base, 'services.cards-a.keys.cards:one.limit', 0)).toBeNull();
+    expect(faultOf(base, 'services.neft-a.keys.neft:one.kind', 'terminal')).toBe(
       'services.neft-a.initial.neft:one',
     );
   });
 
-  test('a clearing centre with two intervals', () => {
-    const centre = stage.services['neft']!;
+  test('for a clearing centre with two different batch intervals', () => {
+    const centre = base.services['neft']!;
     const two = {
       ...centre,
       initial: { ...centre.initial, other: 0 },
       keys: { ...centre.keys, other: { kind: 'clearing' as const } },
     };
-    const scenario = { ...stage, services: { ...stage.services, neft: two } };
+    const scenario = { ...base, services: { ...base.services, neft: two } };
     expect(faultOf(scenario, 'services.neft.keys.other.every', '2 s')).toBeNull();
     expect(faultOf(scenario, 'services.neft.keys.other.every', '3 s')).toBe('services.neft.keys');
   });
@@ -188,10 +205,10 @@ describe('a scenario is refused, with the field at fault', () => {
     ['wallet-a', 'set'],
     ['cards-a', 'add'],
     ['neft-a', 'set'],
-  ] as const)('%s may not %s', (client, kind) => {
-    const key = stage.clients.find(({ id }) => id === client)!.key!;
+  ] as const)('when the client %s requests the unsupported change %s', (client, kind) => {
+    const key = base.clients.find(({ id }) => id === client)!.key!;
     const act = { kind: 'change', key, change: { kind, amount: 5 } } as const;
     const timeline = [{ kind: 'invoke', at: 1000, client, act } as const];
-    expect(faultOf({ ...stage, timeline }, 'name', 'small')).toBe('timeline.0.act.change.kind');
+    expect(faultOf({ ...base, timeline }, 'name', 'small')).toBe('timeline.0.act.change.kind');
   });
 });

@@ -1,32 +1,32 @@
-/** A wallet that is the set of its payments: nothing is forgotten, and limits bound how far it falls. */
+/** Tests the ledger CRDT, a wallet stored as a set of payments: none is lost, and limits bound the overdraft. */
 import { describe, expect, test } from 'vitest';
-import { rights } from '../../../src/engine/data/counter/shares.ts';
-import { KINDS } from '../../../src/engine/data/index.ts';
-import { ledgerOf } from '../../../src/engine/data/ledger/record.ts';
-import type { Ledger } from '../../../src/engine/data/ledger/record.ts';
-import type { Kind } from '../../../src/engine/data/record.ts';
+import { rights } from '../../../src/engine/datatypes/counter/shares.ts';
+import { KINDS } from '../../../src/engine/datatypes/index.ts';
+import { ledgerOf } from '../../../src/engine/datatypes/ledger/record.ts';
+import type { Ledger } from '../../../src/engine/datatypes/ledger/record.ts';
+import type { Kind } from '../../../src/engine/datatypes/record.ts';
 import type { Content, Json } from '../../../src/engine/model.ts';
 import { ms } from '../runs.ts';
-import { A_OFF, BALANCE, CALM, CITIES, IS_PROOF } from './stories.ts';
+import { A_OFF, BALANCE, CALM, CITIES, IS_PROOF } from './random-runs.ts';
 import {
   balancesOf,
-  breaking,
+  findFailingPlan,
   script,
-  stageOf,
+  threeCityScenario,
   started,
-  told,
-  toldPaid,
+  startWithFaults,
+  acknowledgedRupees,
   wallet,
-} from './stories.ts';
-import type { Story } from './stories.ts';
+} from './random-runs.ts';
+import type { FaultPlan } from './random-runs.ts';
 
 const { ledger } = KINDS;
 const LIMIT = 100;
 const AGREED = CALM + ms(7000);
 const LONG = 3_600_000;
 
-/** The ledger with a mistake in what its options make of it. */
-const mistaken = (wrong: (right: Kind) => Partial<Kind>): Kind => ({
+/** Returns a ledger kind with a bug injected by overriding parts of the configured kind. */
+const buggyLedger = (wrong: (right: Kind) => Partial<Kind>): Kind => ({
   ...ledger,
   under: (options) => {
     const right = { ...ledger, ...ledger.under!(options) };
@@ -34,41 +34,53 @@ const mistaken = (wrong: (right: Kind) => Partial<Kind>): Kind => ({
   },
 });
 
-/** Of what copies ever showed, and of what is left by all that people were told. */
-function lowest(story: Story, limit: number | 'share', kind: Kind): number {
-  const run = told(story, wallet({ join: 'merge', limit }), { ledger: kind });
+/** Returns the lowest balance seen on any replica or implied by the acknowledged payments. */
+function lowest(plan: FaultPlan, limit: number | 'share', kind: Kind): number {
+  const run = startWithFaults(plan, wallet({ join: 'merge', limit }), { ledger: kind });
   let least = BALANCE;
   for (let time = 0; time <= CALM + ms(3000); time += ms(250)) {
     run.runUntil(time);
     least = Math.min(least, ...balancesOf(run, 'wallet'));
   }
-  return Math.min(least, BALANCE - toldPaid(run));
+  return Math.min(least, BALANCE - acknowledgedRupees(run));
 }
 
-describe('with rights', () => {
+describe('a ledger with escrow rights', () => {
   const belowZero = (kind: Kind, runs: number) =>
-    breaking(
-      (story) => lowest({ ...story, switches: story.switches.slice(0, 1) }, 'share', kind) >= 0,
+    findFailingPlan(
+      (plan) => lowest({ ...plan, switches: plan.switches.slice(0, 1) }, 'share', kind) >= 0,
       runs,
     );
 
-  test('no wallet falls below zero, also with one switch to a majority', { timeout: LONG }, () => {
-    expect(belowZero(ledger, IS_PROOF ? 10_000 : 25)).toBeNull();
-  });
+  test(
+    'never goes below zero under random faults and at most one switch to CP',
+    { timeout: LONG },
+    () => {
+      expect(belowZero(ledger, IS_PROOF ? 10_000 : 25)).toBeNull();
+    },
+  );
 
-  // Each copy leaves a log with all that it has of it, so the books may also get what two leaders never committed.
-  test('to a majority and back, no more is told "paid" than there was', { timeout: LONG }, () => {
-    const overpaid = breaking(
-      (story) => {
-        const switches = [story.seed % 3000, 3000 + (story.seed % 2999)].map((at) => at + 1);
-        const run = told({ ...story, switches }, wallet({ join: 'merge', limit: 'share' }));
-        run.runUntil(CALM + ms(3000));
-        return toldPaid(run) <= BALANCE;
-      },
-      IS_PROOF ? 2000 : 8,
-    );
-    expect(overpaid).toBeNull();
-  });
+  // On leaving CP each replica keeps its whole log, so the ledger may include uncommitted payments. Only
+  // acknowledged ones are bounded.
+  test(
+    'acknowledges no more than the initial balance across a switch to CP and back',
+    { timeout: LONG },
+    () => {
+      const overpaid = findFailingPlan(
+        (plan) => {
+          const switches = [plan.seed % 3000, 3000 + (plan.seed % 2999)].map((at) => at + 1);
+          const run = startWithFaults(
+            { ...plan, switches },
+            wallet({ join: 'merge', limit: 'share' }),
+          );
+          run.runUntil(CALM + ms(3000));
+          return acknowledgedRupees(run) <= BALANCE;
+        },
+        IS_PROOF ? 2000 : 8,
+      );
+      expect(overpaid).toBeNull();
+    },
+  );
 
   const withRights = (content: Content, held: Content | undefined): Content => {
     const { from, entries } = ledgerOf(content);
@@ -97,17 +109,17 @@ describe('with rights', () => {
       }),
     ],
     ['copies that note nothing when the rule changes', () => ({ move: (content) => content })],
-  ])('found out: %s', (_, wrong) => {
-    expect(belowZero(mistaken(wrong), IS_PROOF ? 2000 : 300)).not.toBeNull();
+  ])('goes below zero with an injected bug: %s', (_, wrong) => {
+    expect(belowZero(buggyLedger(wrong), IS_PROOF ? 2000 : 300)).not.toBeNull();
   });
 
-  test('what others do not spend comes to the city that pays, while it hears them', () => {
-    const run = started(stageOf(wallet({ join: 'merge', limit: 'share' })));
+  test('transfers unused rights to the replica that spends, as long as it is connected', () => {
+    const run = started(threeCityScenario(wallet({ join: 'merge', limit: 'share' })));
     const { act, pay, answers } = script(run);
     pay(100, 'wallet-a', 201);
     pay(200, 'wallet-a', 200);
     pay(300, 'wallet-a', 1);
-    // A third of the Rs 400 that are left, in whole rupees.
+    // A third of the remaining Rs 400, in whole rupees.
     pay(1500, 'wallet-a', 132);
     act(1600, { kind: 'cut', fibres: A_OFF });
     pay(5000, 'wallet-a', 1);
@@ -116,17 +128,21 @@ describe('with rights', () => {
   });
 });
 
-describe('with a limit', () => {
+describe('a ledger with a partition limit', () => {
   const beyond = (kind: Kind, runs: number) =>
-    breaking(
-      // What a log pays while a city is cut off is bounded by the balance alone.
-      (story) => lowest({ ...story, switches: [] }, LIMIT, kind) >= -LIMIT * (CITIES.length - 1),
+    findFailingPlan(
+      // No mode switches: under CP, payments during a partition are bounded only by the balance.
+      (plan) => lowest({ ...plan, switches: [] }, LIMIT, kind) >= -LIMIT * (CITIES.length - 1),
       runs,
     );
 
-  test('it falls below zero by no more than that for each other city', { timeout: LONG }, () => {
-    expect(beyond(ledger, IS_PROOF ? 3000 : 12)).toBeNull();
-  });
+  test(
+    'is overdrawn by at most the limit times the number of other replicas',
+    { timeout: LONG },
+    () => {
+      expect(beyond(ledger, IS_PROOF ? 3000 : 12)).toBeNull();
+    },
+  );
 
   test.each<[string, (right: Kind) => Partial<Kind>]>([
     ['no limit', () => ({ change: ledger.change })],
@@ -136,12 +152,12 @@ describe('with a limit', () => {
         change: (seen, asked, at) => change(seen, asked, { ...at, others: [seen, seen] }),
       }),
     ],
-  ])('found out: %s', (_, wrong) => {
-    expect(beyond(mistaken(wrong), 300)).not.toBeNull();
+  ])('exceeds that overdraft bound with an injected bug: %s', (_, wrong) => {
+    expect(beyond(buggyLedger(wrong), 300)).not.toBeNull();
   });
 
-  test('one city that is out of reach stops the others at the limit, until it has confirmed', () => {
-    const run = started(stageOf(wallet({ join: 'merge', limit: LIMIT })));
+  test('fails payments beyond the limit while one replica is unreachable, until it acknowledges them', () => {
+    const run = started(threeCityScenario(wallet({ join: 'merge', limit: LIMIT })));
     const { act, pay, answers } = script(run);
     pay(100, 'wallet-b', 100);
     act(1000, { kind: 'cut', fibres: A_OFF });
@@ -152,8 +168,8 @@ describe('with a limit', () => {
     expect(answers(6000)).toEqual(['ok', 'ok', 'partition-limit', 'ok']);
   });
 
-  test('after a crash a city refuses until it has learnt again what the others have', () => {
-    const run = started(stageOf(wallet({ join: 'merge', limit: LIMIT })));
+  test('fails payments at a restarted replica until it has relearned what the others hold', () => {
+    const run = started(threeCityScenario(wallet({ join: 'merge', limit: LIMIT })));
     const { act, pay, answers } = script(run);
     pay(100, 'wallet-b', 100);
     act(1000, { kind: 'crash', host: 'b' });
@@ -164,10 +180,10 @@ describe('with a limit', () => {
   });
 });
 
-describe('joined by union', () => {
+describe('a ledger merged by union', () => {
   const forgetting = (kind: Kind, runs: number) =>
-    breaking((story) => {
-      const run = told(story, wallet({ join: 'merge' }), { ledger: kind });
+    findFailingPlan((plan) => {
+      const run = startWithFaults(plan, wallet({ join: 'merge' }), { ledger: kind });
       run.runUntil(AGREED);
       const books = run.replicas.map(({ slot }) =>
         ledgerOf(run.held(slot, 'wallet')!).entries.map(({ id }) => id),
@@ -177,14 +193,14 @@ describe('joined by union', () => {
       return new Set(books.map(String)).size === 1 && paid.every(({ id }) => isOnce(id));
     }, runs);
 
-  test('every copy has each payment that was told "paid", once', { timeout: LONG }, () => {
+  test('holds every acknowledged payment exactly once on every replica', { timeout: LONG }, () => {
     expect(forgetting(ledger, IS_PROOF ? 3000 : 12)).toBeNull();
   });
 
-  test('a payment that a crash keeps from the disk is not known elsewhere: its rights are spent once', () => {
-    const stage = stageOf(wallet({ join: 'merge', limit: 'share' }));
+  test('never spreads a payment lost in a crash before the disk sync, so its rights are spent once', () => {
+    const base = threeCityScenario(wallet({ join: 'merge', limit: 'share' }));
     const disk = { kind: 'constant', micros: ms(150) } as const;
-    const run = started({ ...stage, hosts: stage.hosts.map((host) => ({ ...host, disk })) });
+    const run = started({ ...base, hosts: base.hosts.map((host) => ({ ...host, disk })) });
     const { act, pay, answers } = script(run);
     pay(100, 'wallet-a', 200);
     act(200, { kind: 'crash', host: 'a' });
@@ -198,9 +214,9 @@ describe('joined by union', () => {
     expect(balancesOf(run, 'wallet')).toEqual([0, 0, 0]);
   });
 
-  test('found out: the copy with more payments wins', () => {
+  test('loses payments with an injected bug that keeps the longer ledger instead of merging', () => {
     const size = (content: Content): number => ledgerOf(content).entries.length;
-    const longer = mistaken(() => ({ join: (a, b) => (size(a) < size(b) ? b : a) }));
+    const longer = buggyLedger(() => ({ join: (a, b) => (size(a) < size(b) ? b : a) }));
     expect(forgetting(longer, 100)).not.toBeNull();
   });
 });

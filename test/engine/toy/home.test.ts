@@ -1,22 +1,22 @@
-/** A new protocol is its record and nothing else: it runs, is measured, shown, and switched to and from. */
+/** Checks that a new protocol needs only a ProtocolRecord to be run, measured, displayed and switched. */
 import { expect, test } from 'vitest';
 import { composeSimulation, overall, resolveScenario } from '../../../src/engine/index.ts';
 import type { Intervention, Mode, Run, Simulation } from '../../../src/engine/index.ts';
-import { RULES } from '../../../src/engine/protocol/modes.ts';
-import { wholeParts } from '../../../src/engine/scenario/parts.ts';
-import type { WholeParts } from '../../../src/engine/scenario/plain-parts.ts';
+import { MODE_PRESETS } from '../../../src/engine/protocol/modes.ts';
+import { fullEngineParts } from '../../../src/engine/scenario/parts.ts';
+import type { FullEngineParts } from '../../../src/engine/scenario/plain-parts.ts';
 import { groupsIn } from '../../../src/worker/run/groups.ts';
 import { RunHost } from '../../../src/worker/run/run-host.ts';
-import { tapeOf } from '../../worker/hands.ts';
+import { checkpointAt } from '../../worker/opening-run.ts';
 import { ISLAND, check, ms, pay, runOf } from '../runs.ts';
 import { HOME_MODES, home } from './home.ts';
 
-/** It takes the place of another mode: files can ask for those of modes.ts alone. */
+/** The toy protocol replaces AP, because scenarios can name only the modes in modes.ts. */
 const HOME: Mode = 'ap';
-const parts: WholeParts = {
-  ...wholeParts,
-  protocols: { ...wholeParts.protocols, home },
-  rules: { ...RULES, [HOME]: HOME_MODES.home },
+const parts: FullEngineParts = {
+  ...fullEngineParts,
+  protocols: { ...fullEngineParts.protocols, home },
+  rules: { ...MODE_PRESETS, [HOME]: HOME_MODES.home },
 };
 
 function composed(run: Run): Simulation {
@@ -31,7 +31,7 @@ const to = (mode: Mode, at: number): Intervention => ({
   mode,
 });
 
-test('takes payments wherever they are made, and is judged like any other', () => {
+test('a custom protocol serves payments from any client and is checked like a built-in one', () => {
   const run = runOf({ interventions: [pay(ms(1000), 'asha', 100), pay(ms(2000), 'ravi', 50)] });
   const simulation = composed(run);
   simulation.runUntil(ms(3000));
@@ -44,7 +44,7 @@ test('takes payments wherever they are made, and is judged like any other', () =
   expect(simulation.clone().traceHash()).toBe(simulation.traceHash());
 });
 
-test('who is cut off from its one copy is not answered, and its side is told so', () => {
+test('a custom protocol’s single replica is unavailable across a partition, and each side reports its replica count', () => {
   const cut: Intervention = { kind: 'cut', at: ms(1000), fibres: ISLAND };
   const run = runOf({ interventions: [cut, check(ms(2000), 'asha'), check(ms(2000), 'ravi')] });
   const simulation = composed(run);
@@ -56,24 +56,27 @@ test('who is cut off from its one copy is not answered, and its side is told so'
   expect(new Set(copies)).toEqual(new Set([0, 1]));
 });
 
-test.each(['cp', 'tunable'] as const)('hands over to %s and takes over from it', (other) => {
-  const run = runOf({
-    interventions: [
-      pay(ms(1000), 'asha', 100),
-      to(other, ms(3000)),
-      pay(ms(5000), 'asha', 10),
-      to(HOME, ms(7000)),
-      pay(ms(9000), 'asha', 1),
-    ],
-  });
-  const simulation = composed(run);
-  simulation.runUntil(ms(10_000));
-  expect(simulation.hands.map(({ data }) => data)).toEqual([500, 490, 489]);
-});
+test.each(['cp', 'tunable'] as const)(
+  'a custom protocol keeps its data across a switch to %s and back',
+  (other) => {
+    const run = runOf({
+      interventions: [
+        pay(ms(1000), 'asha', 100),
+        to(other, ms(3000)),
+        pay(ms(5000), 'asha', 10),
+        to(HOME, ms(7000)),
+        pay(ms(9000), 'asha', 1),
+      ],
+    });
+    const simulation = composed(run);
+    simulation.runUntil(ms(10_000));
+    expect(simulation.hands.map(({ data }) => data)).toEqual([500, 490, 489]);
+  },
+);
 
-test('the page is shown what its copies hold', () => {
+test('a custom protocol’s balances reach the page’s phones', () => {
   const run = runOf({ interventions: [pay(ms(1000), 'asha', 100)] });
-  const host = new RunHost(tapeOf(run), { wallMs: () => 0, createSimulation: composed });
+  const host = new RunHost(checkpointAt(run), { wallMs: () => 0, createSimulation: composed });
   const { slice } = host.frame(ms(2000), Infinity);
   expect(slice?.phones.map(({ client, balance }) => [client, balance])).toEqual([
     ['asha', 500],

@@ -1,6 +1,6 @@
 /**
- * A protocol as small as one can be: the first replica keeps everything, the others pass requests on to it.
- * Registered by tests alone, to show that a record is all that the engine asks of a protocol.
+ * A minimal test-only protocol: the first replica stores everything, and the others forward requests to it. Shows
+ * that a ProtocolRecord is all that the engine needs.
  */
 import * as v from 'valibot';
 import type {
@@ -12,9 +12,9 @@ import type {
   Reply,
   Request,
 } from '../../../src/engine/model.ts';
-import type { ProtocolRecord, Rule } from '../../../src/engine/protocol/record.ts';
+import type { ProtocolRecord, ModePreset } from '../../../src/engine/protocol/record.ts';
 import { createRegisters } from '../../../src/engine/protocol/state-machine/register.ts';
-import type { Registers } from '../../../src/engine/protocol/state-machine/register.ts';
+import type { RegisterMachineState } from '../../../src/engine/protocol/state-machine/register.ts';
 
 type Message =
   | { readonly kind: 'ask'; readonly request: Request }
@@ -27,7 +27,7 @@ interface Config {
 }
 interface State {
   readonly self: ReplicaId;
-  readonly registers: Registers;
+  readonly registers: RegisterMachineState;
   applied: number;
 }
 interface Types extends ProtocolTypes {
@@ -40,7 +40,7 @@ interface Types extends ProtocolTypes {
 const HOME = 0;
 const NOTHING = { id: 0, data: null };
 
-function carryOut(state: State, request: Request, { initial }: Config): Reply {
+function apply(state: State, request: Request, { initial }: Config): Reply {
   const machine = createRegisters(initial);
   if (request.op.f === 'read')
     return { ...machine.read(state.registers, request.op), answeredBy: [HOME] };
@@ -48,7 +48,7 @@ function carryOut(state: State, request: Request, { initial }: Config): Reply {
 }
 
 function answered(state: State, request: Request, config: Config, out: Out<Types>): Reply {
-  const reply = carryOut(state, request, config);
+  const reply = apply(state, request, config);
   if (request.op.f !== 'read') out.persist({ kind: 'applied', request });
   return reply;
 }
@@ -59,7 +59,7 @@ const protocol: Protocol<Types> = {
   boot: (self, config, journal) => {
     const state: State = { self, registers: createRegisters(config.initial).initial(), applied: 0 };
     for (const record of journal) {
-      if (record.kind === 'applied') carryOut(state, record.request, config);
+      if (record.kind === 'applied') apply(state, record.request, config);
       else
         for (const { key, value } of record.versions)
           state.registers.cells.set(key, { value, index: ++state.applied });
@@ -102,10 +102,9 @@ const protocol: Protocol<Types> = {
   hintsFor: () => [],
 };
 
-/** The kernel only ever hands it states that it made. */
+/** The cast is safe: the kernel passes the protocol only states that the protocol created. */
 const plain = protocol as unknown as Protocol<ProtocolTypes>;
 
-/** A mode of its own: "home". */
 export const HOME_MODES = {
   home: {
     protocol: 'home',
@@ -116,7 +115,7 @@ export const HOME_MODES = {
     quorum: 'strict',
     readRepair: 'off',
   },
-} as const satisfies { [mode: string]: Rule };
+} as const satisfies { [mode: string]: ModePreset };
 
 export const home: ProtocolRecord = {
   name: 'home',

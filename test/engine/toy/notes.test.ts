@@ -1,16 +1,16 @@
-/** A new kind of data is its record and nothing else: it is paid from, replicated, and shown. */
+/** Checks that a new data type needs only a Kind record to be changed, replicated and displayed. */
 import { describe, expect, test } from 'vitest';
 import { composeSimulation, resolveScenario } from '../../../src/engine/index.ts';
 import type { Intervention, Mode, Run, Simulation } from '../../../src/engine/index.ts';
 import { kindsAmong } from '../../../src/engine/scenario/kinds.ts';
-import { wholeParts } from '../../../src/engine/scenario/parts.ts';
+import { fullEngineParts } from '../../../src/engine/scenario/parts.ts';
 import { RunHost } from '../../../src/worker/run/run-host.ts';
-import { tapeOf } from '../../worker/hands.ts';
+import { checkpointAt } from '../../worker/opening-run.ts';
 import { check, ms, pay, runOf } from '../runs.ts';
 import { notes } from './notes.ts';
 
-/** Files can ask for the kinds of data/index.ts alone: the wallet's name stands for this one. */
-const parts = { ...wholeParts, kindsOf: kindsAmong({ wallet: notes }) };
+/** The toy type replaces `wallet`, because scenarios can name only the built-in kinds. */
+const parts = { ...fullEngineParts, kindsOf: kindsAmong({ wallet: notes }) };
 
 function composed(run: Run): Simulation {
   const resolved = resolveScenario(run);
@@ -20,18 +20,18 @@ function composed(run: Run): Simulation {
   return composeSimulation(run, scenario, parts);
 }
 
-describe.each(['cp', 'ap', 'tunable'] as const)('under %s', (mode: Mode) => {
+describe.each(['cp', 'ap', 'tunable'] as const)('a custom data type under %s', (mode: Mode) => {
   const run = runOf({
     mode,
     interventions: [
-      // Of 500 and 100.
+      // The purse starts with one 500 note and one 100 note.
       pay(ms(1000), 'asha', 100),
       pay(ms(2000), 'ravi', 300),
       check(ms(3000), 'ravi'),
     ],
   });
 
-  test('is paid from by its own rule, and all copies hold what is left', () => {
+  test('applies its own payment rule and is replicated to all replicas', () => {
     const simulation = composed(run);
     simulation.runUntil(ms(4000));
     const answers = simulation.hands.map(({ outcome, data, seen }) => [
@@ -62,10 +62,10 @@ describe.each(['cp', 'ap', 'tunable'] as const)('under %s', (mode: Mode) => {
     expect(simulation.hands.at(-1)).toMatchObject({ outcome: 'ok', seen: { is: [500] } });
   });
 
-  test('is what signs and phones show', () => {
+  test('is displayed by the value labels on the map and by the phones', () => {
     let now = 0;
     const wallMs = (): number => (now += 1000);
-    const host = new RunHost(tapeOf(run), { wallMs, createSimulation: composed });
+    const host = new RunHost(checkpointAt(run), { wallMs, createSimulation: composed });
     const before = host.frame(ms(500), Infinity).slice;
     const after = host.frame(ms(4000), Infinity).slice;
     const list = (...items: string[]) => ({ as: 'list', items });
@@ -79,9 +79,9 @@ describe.each(['cp', 'ap', 'tunable'] as const)('under %s', (mode: Mode) => {
   });
 });
 
-test('a wallet is told by its number alone', () => {
+test('a plain wallet’s value is only a number, with no extra state', () => {
   const run = runOf({ interventions: [pay(ms(1000), 'asha', 100)] });
-  const simulation = composeSimulation(run, composed(run).scenario, wholeParts);
+  const simulation = composeSimulation(run, composed(run).scenario, fullEngineParts);
   simulation.runUntil(ms(2000));
   expect(simulation.held(0, 'wallet')).not.toHaveProperty('is');
 });

@@ -1,8 +1,8 @@
 /**
- * A kind of data as small as one can be that is more than its number: a purse of notes, without change.
- * Registered by tests alone, to show that a record is all that the engine asks of a kind.
+ * A minimal test-only data type with state beyond a number: a purse of banknotes that gives no change. Shows that
+ * a Kind record is all that the engine needs.
  */
-import type { Kind } from '../../../src/engine/data/record.ts';
+import type { Kind } from '../../../src/engine/datatypes/record.ts';
 import type { Content } from '../../../src/engine/model.ts';
 
 const VALUES = [500, 200, 100, 50] as const;
@@ -13,7 +13,7 @@ const purse = (notes: readonly number[]): Content => ({
   is: notes,
 });
 
-/** The largest notes first; what is left over cannot be had in notes. */
+/** Splits an amount into notes, largest first, dropping any remainder. */
 function inNotes(amount: number): readonly number[] {
   let left = amount;
   return VALUES.flatMap((value) => {
@@ -23,7 +23,7 @@ function inNotes(amount: number): readonly number[] {
   });
 }
 
-/** Without those that make up the amount exactly; null: it cannot be paid with these. */
+/** Returns the notes left after paying exactly `amount`, largest first, or null if that is not possible. */
 function without(notes: readonly number[], amount: number): readonly number[] | null {
   const left = [...notes];
   let open = amount;

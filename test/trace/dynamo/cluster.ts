@@ -1,6 +1,6 @@
 /**
- * Bare Dynamo replicas for tests: no kernel, no latency, no dice. A test delivers, drops and times
- * out by hand, or lets `run` do it. Everything that happens is also written to `log`.
+ * A Dynamo test cluster without kernel, latency or randomness. Tests deliver, drop and time out messages
+ * explicitly or through `run`. Every event is appended to `log`.
  */
 import { operationId } from '../../../src/engine/model.ts';
 import type {
@@ -40,20 +40,20 @@ type Effect =
 export interface Cluster {
   readonly config: DynamoConfig;
   now: Micros;
-  /** Undefined while crashed. */
+  /** State by replica; undefined while the replica is crashed. */
   readonly states: (DynamoState | undefined)[];
-  /** What has been synced. */
+  /** Records synced to disk, by replica. */
   readonly journals: DynamoRecord[][];
-  /** Effects that have not left yet: a waiting record is not synced. */
+  /** Effects blocked behind an unsynced record, by replica. */
   readonly outboxes: Effect[][];
   readonly timers: Map<DynamoTimer, Micros>[];
   readonly flights: Flight[];
   readonly replies: Map<OperationId, Reply>;
   readonly notes: { readonly replica: ReplicaId; readonly note: DynamoNote }[];
   readonly log: string[];
-  /** Added to `now` on each replica's own clock. */
+  /** Added to `now` to get each replica's local clock. */
   readonly clockOffsets: Micros[];
-  /** instant: records are synced within the step. manual: by `sync`. */
+  /** 'instant' syncs records within the step; 'manual' waits for a call to `sync`. */
   disk: 'instant' | 'manual';
   readonly ordinals: number[];
 }
@@ -61,7 +61,7 @@ export interface Cluster {
 export const MS = 1000;
 export const SECOND = 1000 * MS;
 
-/** Fresh replicas, started; the clock begins at one second. Heartbeats on the way are delivered. */
+/** Starts fresh replicas with the clock at 1 s, and delivers their first heartbeats. */
 export function cluster(
   replicas: number,
   given: Partial<Omit<DynamoConfig, 'members'>> = {},
@@ -115,7 +115,7 @@ function step(of: Cluster, replica: ReplicaId, input: Input<DynamoTypes>): void 
   flush(of, replica, of.disk === 'instant');
 }
 
-/** Lets effects leave in order, up to the first record that still waits for the disk. */
+/** Releases effects in order, stopping at the first record that must wait for a disk sync. */
 function flush(of: Cluster, replica: ReplicaId, synced: boolean): void {
   const outbox = of.outboxes[replica]!;
   for (let effect = outbox[0]; effect !== undefined; effect = outbox[0]) {
@@ -138,12 +138,12 @@ function flush(of: Cluster, replica: ReplicaId, synced: boolean): void {
   }
 }
 
-/** The disk of a replica catches up (`disk: 'manual'`). */
+/** Syncs a replica's disk and releases its blocked effects. For `disk: 'manual'`. */
 export function sync(of: Cluster, replica: ReplicaId): void {
   flush(of, replica, true);
 }
 
-/** Client `replica` invokes at its own replica. Returns the operation's id. */
+/** Invokes `op` at `replica` from the client with the same number. Returns the operation's id. */
 export function invoke(of: Cluster, replica: ReplicaId, op: Operation): OperationId {
   const ordinal = of.ordinals[replica] ?? 0;
   of.ordinals[replica] = ordinal + 1;
@@ -152,7 +152,7 @@ export function invoke(of: Cluster, replica: ReplicaId, op: Operation): Operatio
   return id;
 }
 
-/** Another attempt of an operation, at any replica. */
+/** Retries operation `id` at the given replica. */
 export function retry(of: Cluster, replica: ReplicaId, id: OperationId, op: Operation): void {
   of.log.push(`n${replica} invoke ${describe.id(id)} ${describe.operation(op)}`);
   const request = { id, client: Math.floor(id / 2 ** 24) - 1, op };
@@ -172,7 +172,7 @@ function deliverOne(of: Cluster, index: number): void {
   step(of, to, { kind: 'deliver', now: clockOf(of, to), from, message });
 }
 
-/** Delivers the oldest message between two replicas; with a kind, it overtakes the others. */
+/** Delivers the oldest message from `from` to `to`, or the oldest of `kind` if given. */
 export function deliver(
   of: Cluster,
   from: ReplicaId,
@@ -192,12 +192,12 @@ export function deliver(
 export type Joined = (a: ReplicaId, b: ReplicaId) => boolean;
 const everyone: Joined = () => true;
 
-/** Two groups that cannot hear each other. */
+/** A partition in which replicas can reach only members of their own group. */
 export function groups(...members: readonly (readonly ReplicaId[])[]): Joined {
   return (a, b) => members.some((group) => group.includes(a) && group.includes(b));
 }
 
-/** Delivers in order of sending until nothing is in flight; what is not joined dies. */
+/** Delivers in send order until nothing is in flight. Drops messages between unconnected replicas. */
 export function deliverAll(of: Cluster, joined: Joined = everyone): void {
   while (of.flights.length > 0) {
     const { from, to } = of.flights[0]!;
@@ -206,7 +206,7 @@ export function deliverAll(of: Cluster, joined: Joined = everyone): void {
   }
 }
 
-/** Everything in flight between two replicas dies. Returns how many messages. */
+/** Drops all in-flight messages from `from` to `to` and returns their count. */
 export function drop(of: Cluster, from: ReplicaId, to: ReplicaId): number {
   let dropped = 0;
   for (let index = of.flights.length - 1; index >= 0; index -= 1) {
@@ -219,7 +219,7 @@ export function drop(of: Cluster, from: ReplicaId, to: ReplicaId): number {
   return dropped;
 }
 
-/** Lets time pass: timers fire when due, messages take no time, what is not joined dies. */
+/** Advances time, firing due timers. Messages arrive instantly, or are dropped if not `joined`. */
 export function run(of: Cluster, duration: Micros, joined: Joined = everyone): void {
   const end = of.now + duration;
   deliverAll(of, joined);
@@ -236,7 +236,7 @@ export function run(of: Cluster, duration: Micros, joined: Joined = everyone): v
   of.now = end;
 }
 
-/** Volatile state, timers and unsynced effects are gone; the synced journal stays. */
+/** Discards volatile state, timers and unsynced effects. The synced journal survives. */
 export function crash(of: Cluster, replica: ReplicaId): void {
   of.log.push(`n${replica} crash`);
   of.states[replica] = undefined;
@@ -256,7 +256,7 @@ export function state(of: Cluster, replica: ReplicaId): DynamoState {
   return found;
 }
 
-/** What each live replica holds of a key. */
+/** The value of `key` at each live replica. */
 export function held(of: Cluster, key = 'wallet'): (number | null)[] {
   return of.states.flatMap((at) => (at === undefined ? [] : [dynamo.held(at, key).data]));
 }

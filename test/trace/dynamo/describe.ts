@@ -1,22 +1,22 @@
-/** One line for each thing that happens in a golden trace. */
+/** Formats events as lines of a golden trace. */
 import { INITIAL, amountOf, clientOf, ordinalOf } from '../../../src/engine/model.ts';
 import type { Micros, Operation, OperationId, Reply, Value } from '../../../src/engine/model.ts';
 import type { DynamoNote } from '../../../src/engine/protocol/dynamo/notes.ts';
 import type {
   DynamoRecord,
   DynamoTimer,
-  Version,
+  DynamoVersion,
 } from '../../../src/engine/protocol/dynamo/types.ts';
 import type { Flight } from './cluster.ts';
 
-/** `c1.0` = first operation of client 1. */
+/** Formats an operation id: `c1.0` is the first operation of client 1. */
 export function id(of: OperationId): string {
   return of === INITIAL ? 'initial' : `c${clientOf(of)}.${ordinalOf(of)}`;
 }
 
 const value = (of: Value): string => `${of.data ?? 'nothing'}(${id(of.id)})`;
 
-function version({ key, value: held, stamp, vector }: Version): string {
+function version({ key, value: held, stamp, vector }: DynamoVersion): string {
   return `${key}=${value(held)} stamp=${stamp[0]}/${stamp[1]} vector=[${vector.join(' ')}]`;
 }
 

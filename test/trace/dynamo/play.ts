@@ -1,16 +1,16 @@
 /**
- * Plays a golden trace: re-executes the commands of a text file and renders the whole file anew.
- * Lines that start with # are prose; a command's transcript follows its `----` up to a blank line.
+ * Re-executes the commands of a golden trace file and renders the file again. Lines that start with # are prose. A
+ * command's transcript runs from its `----` to the next blank line. Commands:
  *
- *   cluster 3 read=ONE write=ONE [any other field of the configuration]
- *   invoke 0 pay wallet 100 | write wallet 500 | read wallet | cas wallet initial 500
- *   retry 1 c0.0           the same operation again, at replica 1
- *   deliver [0->1]         everything until silence, or the oldest message of a pair
- *   drop 0->1              what is in flight between two replicas dies
- *   timeout 0 hints        a timer fires now
- *   pass 500ms [0,1|2]     time passes; groups cannot hear each other
- *   crash 0 / restart 0
- *   show wallet            what every replica holds, and its hints
+ * - `cluster 3 read=ONE write=ONE`, with any other configuration field
+ * - `invoke 0 pay wallet 100`; also `write wallet 500`, `read wallet`, `cas wallet initial 500`
+ * - `retry 1 c0.0`: retries the operation at replica 1
+ * - `deliver [0->1]`: delivers all messages, or the oldest of one pair
+ * - `drop 0->1`: drops the pair's in-flight messages
+ * - `timeout 0 hints`: fires a timer now
+ * - `pass 500ms [0,1|2]`: advances time, optionally under a partition
+ * - `crash 0`, `restart 0`
+ * - `show wallet`: prints each replica's value and hint count
  */
 import { INITIAL, operationId } from '../../../src/engine/model.ts';
 import type { Operation, OperationId } from '../../../src/engine/model.ts';
@@ -21,7 +21,7 @@ import * as describe from './describe.ts';
 
 export interface Played {
   readonly text: string;
-  /** Kinds of the notes that were seen. */
+  /** The kinds of protocol note emitted during the trace. */
   readonly notes: ReadonlySet<string>;
 }
 

@@ -1,7 +1,6 @@
 /**
- * Bare Raft replicas on a table: no kernel, no dice, no latency. The caller decides what is
- * delivered, lost, synced and timed out, and reads the transcript. Used by golden traces and paper
- * tests; every step is watched by the five invariants.
+ * A Raft test cluster without kernel, latency or randomness, for golden traces and paper tests. The caller
+ * controls delivery, loss, disk syncs and timeouts. Raft's five safety invariants are checked after every step.
  */
 import { operationId } from '../../../src/engine/model.ts';
 import type {
@@ -30,7 +29,7 @@ import { createRaft } from '../../../src/engine/protocol/raft/raft.ts';
 import { raftConfig } from '../../../src/engine/protocol/raft/settings.ts';
 import type {
   RaftConfig,
-  RaftPast,
+  RaftInitialState,
   RaftSettings,
 } from '../../../src/engine/protocol/raft/settings.ts';
 import type { RaftState, RaftTypes } from '../../../src/engine/protocol/raft/state.ts';
@@ -46,14 +45,14 @@ export interface Envelope {
 export interface Seat {
   state: RaftState | null;
   journal: RaftRecord[];
-  /** Records the disk has kept for good. */
+  /** Number of journal records that are durable. */
   synced: number;
-  /** Records that effects wait for. */
+  /** Number of journal records that must be synced before effects are released. */
   awaited: number;
-  /** While true the disk takes its time and what must wait for it waits. */
+  /** While true, the disk does not sync and effects that depend on a sync are blocked. */
   diskHeld: boolean;
   readonly blocked: (() => void)[];
-  /** The latest record that the replica wants to hear of once the disk has it. */
+  /** The latest record for which the replica expects a `synced` input. */
   announced: RaftRecord | null;
   readonly timers: Map<RaftTimer, readonly [Micros, Micros]>;
 }
@@ -63,10 +62,10 @@ export interface ClusterOptions {
   readonly initial?: Record<Key, number>;
   readonly settings?: RaftSettings;
   readonly bug?: RaftBug;
-  /** What each replica finds on its disk at the first start. */
+  /** Each replica's journal at first boot. */
   readonly journals?: readonly (readonly RaftRecord[])[];
-  readonly past?: RaftPast;
-  /** Raft has just taken over: what each replica had before. */
+  readonly past?: RaftInitialState;
+  /** Simulates a mode switch to Raft: the versions that each replica held before the switch. */
   readonly brings?: readonly (readonly HeldVersion[])[];
 }
 
@@ -74,7 +73,7 @@ const STEPS_AT_MOST = 10_000;
 
 export class Cluster {
   now: Micros = 0;
-  /** By replica: how fast its clock runs; absent = as it should. */
+  /** Clock rate by replica; defaults to 1. */
   readonly clocks: number[] = [];
   readonly protocol: Protocol<RaftTypes>;
   readonly config: RaftConfig;
@@ -89,7 +88,7 @@ export class Cluster {
   private groups: readonly (readonly ReplicaId[])[] | null = null;
   private readonly ordinals = new Map<number, number>();
   private readonly brings: ClusterOptions['brings'];
-  private wishes = 0;
+  private configureCount = 0;
 
   constructor({ size, initial = { x: 0 }, settings = {}, bug, ...before }: ClusterOptions) {
     const { journals, past, brings } = before;
@@ -114,14 +113,14 @@ export class Cluster {
     for (const id of members) this.restart(id);
   }
 
-  /** The live state of a replica. */
+  /** Returns a replica's state. Throws if the replica is down. */
   state(id: ReplicaId): RaftState {
     const { state } = this.seat(id);
     if (!state) throw new Error(`replica ${id} is down`);
     return state;
   }
 
-  /** What a replica has applied for a key. */
+  /** The value that a replica has applied for `key`. */
   value(id: ReplicaId, key: Key = 'x'): number | null {
     return this.protocol.held(this.state(id), key).data;
   }
@@ -132,7 +131,7 @@ export class Cluster {
     this.step(id, { kind: 'timeout', now: this.clock(id), timer });
   }
 
-  /** A client asks replica `id`; returns the operation's id. Give `ordinal` to repeat one. */
+  /** Invokes `op` at replica `id` and returns the operation's id. Pass `ordinal` to retry. */
   invoke(id: ReplicaId, op: Operation, client = 0, ordinal?: number): number {
     const next = ordinal ?? this.ordinals.get(client) ?? 0;
     this.ordinals.set(client, Math.max(next + 1, this.ordinals.get(client) ?? 0));
@@ -142,23 +141,23 @@ export class Cluster {
     return operation;
   }
 
-  /** An operator tells these replicas who shall decide. */
-  configure(members: readonly ReplicaId[], told = this.config.members): void {
-    this.say(`${told.map((id) => `n${id}`).join(' ')} told members=${members.join()}`);
-    const order = ++this.wishes;
-    for (const id of told) {
+  /** Sends an operator's membership change to the `recipients` that are up. */
+  configure(members: readonly ReplicaId[], recipients = this.config.members): void {
+    this.say(`${recipients.map((id) => `n${id}`).join(' ')} told members=${members.join()}`);
+    const order = ++this.configureCount;
+    for (const id of recipients) {
       if (!this.seat(id).state) continue;
       this.step(id, { kind: 'configure', now: this.clock(id), members, order });
     }
   }
 
-  /** Hands a message straight to a replica, as if `from` had sent it. */
+  /** Delivers a message directly to `to`, as if `from` had sent it. */
   inject(from: ReplicaId, to: ReplicaId, message: RaftMessage): void {
     this.say(`n${from}->n${to} ${describeMessage(message)}`);
     this.step(to, { kind: 'deliver', now: this.clock(to), from, message });
   }
 
-  /** Takes the oldest message on its way that fits, without delivering it. */
+  /** Removes and returns the oldest matching in-flight message without delivering it. */
   take(from: ReplicaId, to: ReplicaId, kind?: RaftMessage['kind']): Envelope {
     const at = this.inFlight.findIndex(
       (e) => e.from === from && e.to === to && (kind === undefined || e.message.kind === kind),
@@ -178,7 +177,7 @@ export class Cluster {
     this.lost.push(envelope);
   }
 
-  /** Delivers everything, oldest first, until nothing is on its way. */
+  /** Delivers messages, oldest first, until none is in flight. */
   stabilize(): void {
     for (let steps = 0; this.inFlight.length > 0; steps++) {
       if (steps > STEPS_AT_MOST) throw new Error('the replicas never fall silent');
@@ -186,7 +185,7 @@ export class Cluster {
     }
   }
 
-  /** Messages between groups are lost from now on, also those on their way. */
+  /** Partitions the cluster: messages between groups are lost, including those already in flight. */
   cut(...groups: readonly (readonly ReplicaId[])[]): void {
     this.groups = groups;
   }
@@ -217,7 +216,7 @@ export class Cluster {
     this.seat(id).diskHeld = true;
   }
 
-  /** The disk catches up: everything persisted is kept, what waited for it leaves, and the replica hears. */
+  /** Syncs the journal, releases blocked effects, and notifies the replica if it asked to be notified. */
   sync(id: ReplicaId): void {
     const seat = this.seat(id);
     seat.diskHeld = false;
@@ -228,7 +227,7 @@ export class Cluster {
     if (record) this.step(id, { kind: 'synced', now: this.clock(id), record });
   }
 
-  /** Runs the shortest way to a leader: time out, win, tell everybody. */
+  /** Elects `id` by firing its election timer and delivering all messages. Throws if it loses. */
   elect(id: ReplicaId): void {
     this.timeout(id);
     this.stabilize();
@@ -311,14 +310,14 @@ export class Cluster {
   }
 }
 
-/** c0:1 = the second operation of client 0. */
+/** Formats an operation id: `c0:1` is the second operation of client 0. */
 function name(id: number): string {
   return id === 0 ? 'none' : `c${Math.floor(id / 2 ** 24) - 1}:${id % 2 ** 24}`;
 }
 
 const NAMED = new Set(['id', 'serves']);
 
-/** `kind key=value ...`, in the order the object has them. */
+/** Formats an object as `kind key=value ...`, in property order. */
 function fields({ kind, ...rest }: { readonly kind: string }): string {
   const pairs = Object.entries(rest).map(
     ([key, value]: [string, unknown]) =>

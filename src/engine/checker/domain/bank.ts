@@ -1,18 +1,17 @@
 /**
- * A bank of accounts among which money moves: whoever reads them all must find the total that was
- * configured (not the first one read, which may be the broken one), every account, and no debt.
- * Blame: transfers of which a read saw one leg. They are found by explaining, account by account, how
- * the last sound read became this one: each transfer in between happened wholly, not at all, or by half.
+ * Bank invariant: every read of all accounts must show the configured total (the first read may itself be wrong),
+ * every account, and no negative balance. A wrong total is blamed on half-applied transfers, found by searching
+ * for a path from the last correct read in which each transfer applied fully, partly or not at all.
  */
 import type { RecordedOperation } from '../../history/recorded.ts';
-import { answersOf, invariant } from './invariant.ts';
-import type { Breach, Invariant } from './invariant.ts';
+import { successfulOperations, invariant } from './invariant.ts';
+import type { Breach, InvariantJudgement } from './invariant.ts';
 
 export type Accounts = Readonly<Record<string, number>>;
 export type BankBreach = 'total' | 'missing' | 'negative';
 
 export interface BankOptions {
-  /** Default: what the accounts held at first. */
+  /** Expected total. Defaults to the sum of the initial balances. */
   readonly total?: number;
   readonly mayOwe?: boolean;
 }
@@ -23,21 +22,21 @@ interface Transfer {
   readonly amount: number;
 }
 
-/** How many ways to explain a wrong total are tried before nobody is blamed, */
+/** Search steps spent explaining a wrong total before giving up without blame. */
 const TRIES = 100_000;
-/** and of how many transfers it may be the fault: among more of them there are always some that fit. */
+/** Maximum number of candidate transfers. With more, some combination always fits by chance. */
 const SUSPECTS = 500;
 
 export function judgeBank(
   init: Accounts,
   operations: readonly RecordedOperation[],
   { total = sum(init), mayOwe = false }: BankOptions = {},
-): Invariant<BankBreach> {
+): InvariantJudgement<BankBreach> {
   const breaches: Breach<BankBreach>[] = [];
   const blames = new Map<Breach<BankBreach> | null, () => readonly number[]>();
   let checked = 0;
-  let sound = { accounts: init, call: -Infinity };
-  for (const read of answersOf(operations)) {
+  let lastCorrect = { accounts: init, call: -Infinity };
+  for (const read of successfulOperations(operations)) {
     if (read.f !== 'read') continue;
     checked++;
     const accounts = read.answered as Accounts;
@@ -50,8 +49,8 @@ export function judgeBank(
     const found = sum(accounts);
     if (found !== total) {
       const off = { ...breach, kind: 'total', found, expected: total } as const;
-      const before = sound;
-      blames.set(off, () => halfDone(before, accounts, read, operations));
+      const before = lastCorrect;
+      blames.set(off, () => halfAppliedTransfers(before, accounts, read, operations));
       breaches.push(off);
       continue;
     }
@@ -59,10 +58,10 @@ export function judgeBank(
     for (const [of, balance] of owing) {
       breaches.push({ ...breach, kind: 'negative', of, found: balance, expected: 0 });
     }
-    if (read.call > sound.call) sound = { accounts, call: read.call };
+    if (read.call > lastCorrect.call) lastCorrect = { accounts, call: read.call };
   }
   const judged = invariant(checked, breaches);
-  // It takes a search to find who is to blame: only for those that are shown.
+  // Assigning blame needs a search, so do it only for the reported breaches.
   const explained = (shown: Breach<BankBreach> | null): Breach<BankBreach> | null =>
     shown && { ...shown, blame: blames.get(shown)?.() ?? [] };
   return { ...judged, first: explained(judged.first), worst: explained(judged.worst) };
@@ -71,22 +70,22 @@ export function judgeBank(
 const sum = (accounts: Accounts): number =>
   Object.values(accounts).reduce((all, balance) => all + balance, 0);
 
-/** The fewest transfers that explain the accounts by having happened by half; none: nothing does. */
-function halfDone(
-  sound: { readonly accounts: Accounts; readonly call: number },
+/** The fewest half-applied transfers that explain `accounts`; empty if no explanation is found. */
+function halfAppliedTransfers(
+  lastCorrect: { readonly accounts: Accounts; readonly call: number },
   accounts: Accounts,
   read: RecordedOperation,
   operations: readonly RecordedOperation[],
 ): readonly number[] {
   const between = operations.filter(
     ({ f, type, call, end }) =>
-      f === 'transfer' && type !== 'fail' && end > sound.call && call < read.end,
+      f === 'transfer' && type !== 'fail' && end > lastCorrect.call && call < read.end,
   );
   if (between.length > SUSPECTS) return [];
   const left = new Map(
-    Object.keys({ ...sound.accounts, ...accounts }).map((name) => [
+    Object.keys({ ...lastCorrect.accounts, ...accounts }).map((name) => [
       name,
-      (accounts[name] ?? 0) - (sound.accounts[name] ?? 0),
+      (accounts[name] ?? 0) - (lastCorrect.accounts[name] ?? 0),
     ]),
   );
   let tries = 0;
@@ -120,7 +119,7 @@ function halfDone(
   return [];
 }
 
-/** Whether it was taken from one account, and whether it was put into the other. */
+/** The possible states of a transfer, as [debited, credited]. */
 const LEGS = [
   [1, 1],
   [0, 0],

@@ -1,58 +1,58 @@
 /**
- * Sets that only grow, and ids that must be given once. A set's element is known as soon as
- * its addition was confirmed or somebody saw it. After that every read must have it: missing for good
- * it is lost, missing for a while stale (Jepsen's set-full, which never looks for duplicates).
+ * Checks grow-only sets and unique ids. An element is known once its add is acknowledged or a read returns it, and
+ * every later read must contain it. It is lost if it stays missing, stale if it reappears (as in Jepsen's
+ * set-full, which does not look for duplicates).
  */
 import type { RecordedOperation } from '../../history/recorded.ts';
-import { answersOf, invariant } from './invariant.ts';
-import type { Breach, Invariant } from './invariant.ts';
+import { successfulOperations, invariant } from './invariant.ts';
+import type { Breach, InvariantJudgement } from './invariant.ts';
 
 export type SetBreach = 'lost' | 'duplicate';
 
-export interface SetJudged extends Invariant<SetBreach> {
-  /** Elements that were missing for a while after they were known. */
+export interface SetJudged extends InvariantJudgement<SetBreach> {
+  /** Number of known elements that were temporarily missing from reads. */
   readonly stale: number;
-  /** Confirmed elements that no read ever had a chance to show. */
+  /** Number of acknowledged elements with no later read. */
   readonly neverRead: number;
 }
 
 interface Element {
   readonly id: string;
-  /** The value alone, and which of several independent sets it is in. */
+  /** The element's value as JSON (`of`), and the key of the set that holds it. */
   readonly of: string;
   readonly key: string | null;
-  /** When it was known, and by which operation. */
+  /** Event index at which the element became known, and the operation that made it known. */
   readonly known: number;
   readonly by: number;
 }
 
-interface Shown {
+interface ReadResult {
   readonly read: RecordedOperation;
   readonly shown: ReadonlySet<Element>;
 }
 
-/** Of a value in the set that an operation is about. */
+/** Identifies `value` within the set that the operation targets. */
 const idOf = ({ key }: RecordedOperation, value: unknown): string => JSON.stringify([key, value]);
 
 export function judgeSet(operations: readonly RecordedOperation[]): SetJudged {
-  const answers = answersOf(operations);
+  const answers = successfulOperations(operations);
   const { elements, duplicates } = elementsOf(answers);
-  /** By key, in the order of their calls. */
-  const reads = new Map<string | null, Shown[]>();
+  /** Reads by key, in invocation order. */
+  const reads = new Map<string | null, ReadResult[]>();
   for (const read of answers.filter(({ f }) => f === 'read').toSorted((a, b) => a.call - b.call)) {
     const shown = new Set(valuesIn(read).map((value) => elements.get(idOf(read, value))!));
     const same = reads.get(read.key);
     if (same) same.push({ read, shown });
     else reads.set(read.key, [{ read, shown }]);
   }
-  // What may have been taken out again need not be there.
+  // Elements that may have been removed need not appear in reads.
   const removed = new Set(
     operations.filter(({ f }) => f === 'remove').map((remove) => idOf(remove, remove.asked)),
   );
-  const kept = [...elements.values()].filter(({ id }) => !removed.has(id));
+  const required = [...elements.values()].filter(({ id }) => !removed.has(id));
   const lost: Breach<SetBreach>[] = [];
   let [checked, stale] = [0, 0];
-  for (const element of kept) {
+  for (const element of required) {
     let missed: RecordedOperation | null = null;
     let last: RecordedOperation | null = null;
     for (const { read, shown } of reads.get(element.key) ?? []) {
@@ -66,11 +66,11 @@ export function judgeSet(operations: readonly RecordedOperation[]): SetJudged {
     if (missed === last) lost.push(breachOf('lost', element, missed.index));
     else stale++;
   }
-  const neverRead = kept.length - checked;
+  const neverRead = required.length - checked;
   return { ...invariant(checked, [...lost, ...duplicates]), stale, neverRead };
 }
 
-/** Everything that is known to have been added, by its id, and what a read showed twice. */
+/** Collects all elements known to be added, by id, and the duplicates within single reads. */
 function elementsOf(answers: readonly RecordedOperation[]) {
   const elements = new Map<string, Element>();
   const duplicates: Breach<SetBreach>[] = [];
@@ -91,7 +91,7 @@ function elementsOf(answers: readonly RecordedOperation[]) {
   return { elements, duplicates };
 }
 
-/** What a read showed, or an addition added. */
+/** The values that a read returned, or the value that an add added. */
 function valuesIn({ f, asked, answered }: RecordedOperation): readonly unknown[] {
   if (f === 'read') return answered as readonly unknown[];
   return f === 'add' ? [asked] : [];
@@ -101,12 +101,14 @@ function breachOf(kind: SetBreach, { of, by }: Element, at: number): Breach<SetB
   return { kind, at, blame: by === at ? [] : [by], of, found: null, expected: null };
 }
 
-/** Ids that were handed out: no two answers are the same. */
-export function judgeUniqueIds(operations: readonly RecordedOperation[]): Invariant<'twice'> {
+/** Checks that no two `generate` operations returned the same id. */
+export function judgeUniqueIds(
+  operations: readonly RecordedOperation[],
+): InvariantJudgement<'twice'> {
   const first = new Map<string, number>();
   const breaches: Breach<'twice'>[] = [];
   let checked = 0;
-  for (const { f, answered, index } of answersOf(operations)) {
+  for (const { f, answered, index } of successfulOperations(operations)) {
     if (f !== 'generate') continue;
     checked++;
     const of = JSON.stringify(answered);

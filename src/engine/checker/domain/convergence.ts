@@ -1,49 +1,51 @@
 /**
- * Sets and counters that promise only to converge, as Maelstrom's g-set, broadcast, g-counter and pn-counter
- * do. A read may be stale, but it shows nothing that nobody added, and the final reads show everything. Final
- * are the reads so marked; without marks, those after which no other began, as for Jepsen's set-full. Without
- * marks, a process whose last read is stale after the last addition leaves the verdict unknown: its replica may
- * have caught up later, or never.
+ * Checks sets and counters that only guarantee convergence, like Maelstrom's g-set, broadcast, g-counter and
+ * pn-counter. A read may be stale but must not show anything that was never added, and final reads must show
+ * everything. Final reads are those marked as final or, without marks, those after which no other read began (as
+ * in Jepsen's set-full). Without marks, a process whose last read is stale after the last add makes the verdict
+ * unknown, since its replica may catch up later.
  */
 import { byKey, firstUnder, operationsOf } from '../../history/recorded.ts';
 import type { RecordedHistory, RecordedModel, RecordedOperation } from '../../history/recorded.ts';
 import type { Judgement } from '../judgement.ts';
-import { nameOf } from '../steps.ts';
+import { valueKeyOf } from '../steps.ts';
 import { counterBreaches, SUMS } from './counter.ts';
 
-export interface Divergence {
-  /** `unexpected`: a read shows what nobody had added. `diverged`: a final read lacks what was added. */
+export interface ConvergenceBreach {
+  /** `unexpected`: a read shows a value that was never added. `diverged`: a final read misses an add. */
   readonly kind: 'unexpected' | 'diverged';
-  /** Positions among the operations: the read, and the one that had added or shown the element. */
+  /** Operation indices of the read, and of the operation that added or first returned the element. */
   readonly read: number;
   readonly source: number | null;
-  /** Of a set, the element; of a counter, the possible value nearest to the answer, or null for an
-   * unexpected answer that lies between possible ones. */
+  /**
+   * For a set, the element. For a counter, the possible value nearest to the result, or null if an unexpected
+   * result lies between possible values.
+   */
   readonly value: unknown;
 }
 
 export interface ConvergenceJudgement extends Judgement {
-  /** Why the verdict is unknown: the history ends before the replicas were read at rest, or while one is behind. */
+  /** Why the verdict is unknown: no read after the adds ended (`unsettled`), or a replica lags (`behind`). */
   readonly why?: 'unsettled' | 'behind';
-  readonly divergence: Divergence | null;
-  /** Acknowledged additions after which there was no final read. */
+  readonly divergence: ConvergenceBreach | null;
+  /** Number of acknowledged adds with no final read after them. */
   readonly unchecked: number;
-  /** Processes whose last read, made after the last addition, is behind a later read by another. */
+  /** Processes whose last read began after the last add and is stale. */
   readonly behind: readonly (number | string)[];
-  /** The last reads, made after the last acknowledged addition, disagree. Unanswered additions can cause that. */
+  /** True if the last reads after the last acknowledged add disagree, which unanswered adds can cause. */
   readonly isDiffering: boolean;
 }
 
-export const isEventual = (model: RecordedModel): boolean =>
+export const isEventualModel = (model: RecordedModel): boolean =>
   model === 'eventual-set' || model === 'eventual-counter';
 
 type Operations = readonly RecordedOperation[];
 
-/** What a model says of one object's reads. */
+/** The result of checking one set's or counter's reads. */
 interface Findings {
-  readonly unexpected: readonly Divergence[];
-  /** Of those reads, the ones that lack an addition that was known before they began. */
-  stale(reads: Operations): readonly Divergence[];
+  readonly unexpected: readonly ConvergenceBreach[];
+  /** Returns a divergence for each read that misses an add known before the read began. */
+  stale(reads: Operations): readonly ConvergenceBreach[];
 }
 
 export function judgeConvergence(history: RecordedHistory): ConvergenceJudgement {
@@ -51,7 +53,7 @@ export function judgeConvergence(history: RecordedHistory): ConvergenceJudgement
   const operations = operationsOf(events);
   const isMarked = ({ call, end }: RecordedOperation): boolean =>
     events[call]!.isFinal === true || events[end]!.isFinal === true;
-  const found: Divergence[] = [];
+  const found: ConvergenceBreach[] = [];
   const behind = new Set<number | string>();
   let [unchecked, isRead, isUnsettled, isDiffering] = [0, false, false, false];
   for (const [key, own] of byKey(operations)) {
@@ -80,7 +82,7 @@ export function judgeConvergence(history: RecordedHistory): ConvergenceJudgement
     unchecked += acknowledged.filter(({ end }) => end > lastCall).length;
     isRead ||= reads.length > 0;
   }
-  const endOf = ({ read }: Divergence): number => operations[read]!.end;
+  const endOf = ({ read }: ConvergenceBreach): number => operations[read]!.end;
   const [divergence = null] = found.sort((a, b) => endOf(a) - endOf(b));
   const why = isUnsettled || !isRead ? 'unsettled' : 'behind';
   const isOpen = !divergence && (why === 'unsettled' || behind.size > 0);
@@ -99,7 +101,7 @@ export function judgeConvergence(history: RecordedHistory): ConvergenceJudgement
   };
 }
 
-/** What a read showed, whatever the order of a set's elements. */
+/** Canonical form of a read's result, independent of element order. */
 function stateOf({ answered }: RecordedOperation): string {
   const parts: readonly unknown[] = Array.isArray(answered) ? answered : [answered];
   return [...new Set(parts.map((part) => JSON.stringify(part)))].sort().join();
@@ -107,35 +109,36 @@ function stateOf({ answered }: RecordedOperation): string {
 
 interface Element {
   readonly value: unknown;
-  /** When its first addition began. */
+  /** Event index at which the element's first add was invoked; -1 for an initial element. */
   readonly call: number;
-  /** The first operation to acknowledge or show it; null: none did, or it was there from the start. */
+  /** The first operation that acknowledged or returned the element. Null if none, or for an initial element. */
   source: RecordedOperation | null;
 }
 
 function ofSet(first: readonly unknown[], adds: Operations, reads: Operations): Findings {
   const elements = new Map<unknown, Element>(
-    first.map((value) => [nameOf(value), { value, call: -1, source: null }]),
+    first.map((value) => [valueKeyOf(value), { value, call: -1, source: null }]),
   );
   const shows = (element: Element, by: RecordedOperation): void => {
     if (element.call >= 0 && by.end < (element.source?.end ?? Infinity)) element.source = by;
   };
   for (const add of adds) {
     const { asked: value, call } = add;
-    if (!elements.has(nameOf(value))) elements.set(nameOf(value), { value, call, source: null });
-    shows(elements.get(nameOf(value))!, add);
+    if (!elements.has(valueKeyOf(value)))
+      elements.set(valueKeyOf(value), { value, call, source: null });
+    shows(elements.get(valueKeyOf(value))!, add);
   }
-  const unexpected: Divergence[] = [];
+  const unexpected: ConvergenceBreach[] = [];
   for (const read of reads) {
     for (const value of read.answered as readonly unknown[]) {
-      const element = elements.get(nameOf(value));
+      const element = elements.get(valueKeyOf(value));
       if (element && element.call < read.end) shows(element, read);
       else unexpected.push({ kind: 'unexpected', read: read.index, source: null, value });
     }
   }
-  const stale = (those: Operations): Divergence[] =>
+  const stale = (those: Operations): ConvergenceBreach[] =>
     those.flatMap(({ index: read, answered, call: began }) => {
-      const shown = new Set((answered as readonly unknown[]).map(nameOf));
+      const shown = new Set((answered as readonly unknown[]).map(valueKeyOf));
       for (const [name, { value, call, source }] of elements) {
         const isKnown = call < 0 || (source !== null && source.end < began);
         if (isKnown && !shown.has(name)) {
@@ -147,7 +150,7 @@ function ofSet(first: readonly unknown[], adds: Operations, reads: Operations): 
   return { unexpected, stale };
 }
 
-/** The subset sums with one more addition. Null: they are too many, or rounding makes them depend on the order. */
+/** Extends the subset sums by `amount`. Returns null if there are too many or they are not exact integers. */
 function withAddition(sums: Set<number>, amount: number): Set<number> | null {
   if (amount === 0) return sums;
   for (const sum of Array.from(sums)) {
@@ -158,8 +161,8 @@ function withAddition(sums: Set<number>, amount: number): Set<number> | null {
 }
 
 function ofCounter(first: number, adds: Operations, reads: Operations): Findings {
-  const unexpected: Divergence[] = [];
-  // A replica may have heard of any part of the additions that have begun.
+  const unexpected: ConvergenceBreach[] = [];
+  // A replica may have received any subset of the adds invoked so far.
   let [low, high, next] = [first, first, 0];
   let sums = Number.isSafeInteger(first) ? new Set([first]) : null;
   for (const { index: read, answered, end } of reads.toSorted((a, b) => a.end - b.end)) {
@@ -175,7 +178,7 @@ function ofCounter(first: number, adds: Operations, reads: Operations): Findings
       unexpected.push({ kind: 'unexpected', read, source: null, value: null });
     }
   }
-  const stale = (those: Operations): Divergence[] =>
+  const stale = (those: Operations): ConvergenceBreach[] =>
     counterBreaches(first, adds, those).map(({ at: read, expected: value }) => {
       return { kind: 'diverged', read, source: null, value };
     });

@@ -1,19 +1,19 @@
 /**
- * A read of a counter returns what was certainly added before it, and any part of what may have been:
- * the additions that overlap it, and those of unknown outcome.
+ * A counter read must equal all adds acknowledged before it, plus any subset of the adds that are concurrent or of
+ * unknown outcome.
  */
 import { byKey } from '../../history/recorded.ts';
 import type { RecordedOperation } from '../../history/recorded.ts';
-import { answersOf, invariant } from './invariant.ts';
-import type { Breach, Invariant } from './invariant.ts';
+import { successfulOperations, invariant } from './invariant.ts';
+import type { Breach, InvariantJudgement } from './invariant.ts';
 
 type Operations = readonly RecordedOperation[];
 
-/** How many sums of unknown additions are told apart before only their bounds count. */
+/** Maximum number of subset sums tracked. Beyond it, only the lower and upper bounds are checked. */
 export const SUMS = 1000;
 
-export function judgeCounter(init: number, operations: Operations): Invariant<'counter'> {
-  const reads = answersOf(operations).filter(({ f }) => f === 'read');
+export function judgeCounter(init: number, operations: Operations): InvariantJudgement<'counter'> {
+  const reads = successfulOperations(operations).filter(({ f }) => f === 'read');
   const adds = byKey(operations.filter(({ f, type }) => f === 'add' && type !== 'fail'));
   const order = new Map(reads.map(({ index }, at) => [index, at]));
   const breaches = [...byKey(reads)]
@@ -22,7 +22,7 @@ export function judgeCounter(init: number, operations: Operations): Invariant<'c
   return invariant(reads.length, breaches);
 }
 
-/** Of one counter; `adds` in the order of their calls. */
+/** Checks the reads of one counter. `adds` must be in invocation order. */
 export function counterBreaches(
   init: number,
   adds: Operations,
@@ -46,7 +46,7 @@ export function counterBreaches(
   return breaches;
 }
 
-/** The possible value next to `wanted`: `certain` plus any part of `perhaps`. */
+/** The value closest to `wanted` among `certain` plus any subset of `perhaps`. */
 function nearest(wanted: number, certain: number, perhaps: readonly number[]): number {
   const sums = new Set([certain]);
   for (const amount of perhaps) {

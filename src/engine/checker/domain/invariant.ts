@@ -1,39 +1,38 @@
 /**
- * What a business may ask of its data, whatever the consistency model. Judged from the
- * history alone; kind and parameters, never a sentence. All numbers that name operations are positions
- * in the history.
+ * Result types for application invariants, which are checked from the history alone under any consistency model.
+ * Results hold kinds and parameters, not text. Operations are identified by their index in the history.
  */
 import type { RecordedOperation } from '../../history/recorded.ts';
 import type { Verdict } from '../verdict.ts';
 
 export interface Breach<Kind extends string> {
   readonly kind: Kind;
-  /** The operation whose answer shows it. */
+  /** The operation whose result reveals the breach. */
   readonly at: number;
-  /** The others that it takes to see it; empty where that cannot be told. */
+  /** The other operations involved; empty if they cannot be determined. */
   readonly blame: readonly number[];
-  /** Which account, wallet or element. */
+  /** The affected account, wallet or element. */
   readonly of: string | null;
   readonly found: number | null;
   readonly expected: number | null;
 }
 
-export interface Invariant<Kind extends string> {
-  /** Unknown: there was nothing to check yet. */
+export interface InvariantJudgement<Kind extends string> {
+  /** `unknown` if there was nothing to check yet. */
   readonly verdict: Verdict;
-  /** Answers, or elements, that were held against it. */
+  /** Number of results or elements checked. */
   readonly checked: number;
   readonly breaches: number;
   readonly first: Breach<Kind> | null;
-  /** The farthest off, where that can be said; else the first. */
+  /** The breach with the largest gap between `found` and `expected`, or else the first. */
   readonly worst: Breach<Kind> | null;
 }
 
-/** `breaches` in the order in which they showed. */
+/** Summarises `breaches`, which must be in order of occurrence. */
 export function invariant<Kind extends string>(
   checked: number,
   breaches: readonly Breach<Kind>[],
-): Invariant<Kind> {
+): InvariantJudgement<Kind> {
   const off = ({ found, expected }: Breach<Kind>): number =>
     Math.abs((found ?? 0) - (expected ?? 0));
   return {
@@ -48,8 +47,10 @@ export function invariant<Kind extends string>(
   };
 }
 
-/** Operations that were answered, in that order. A read of null was told nothing. */
-export function answersOf(operations: readonly RecordedOperation[]): readonly RecordedOperation[] {
+/** Successful operations in completion order, excluding reads that returned null. */
+export function successfulOperations(
+  operations: readonly RecordedOperation[],
+): readonly RecordedOperation[] {
   return operations
     .filter(({ f, type, answered }) => type === 'ok' && (f !== 'read' || answered !== null))
     .toSorted((a, b) => a.end - b.end);

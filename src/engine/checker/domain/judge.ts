@@ -1,4 +1,4 @@
-/** Which invariants a history can be held against, and what each says. */
+/** Selects the invariants that apply to a history and checks them. */
 import type { OperationRecord } from '../../history/history.ts';
 import { byKey, operationsOf } from '../../history/recorded.ts';
 import type { RecordedHistory, RecordedOperation } from '../../history/recorded.ts';
@@ -9,34 +9,34 @@ import type { Accounts, BankBreach, BankOptions } from './bank.ts';
 import { judgeSet, judgeUniqueIds } from './collections.ts';
 import type { SetJudged } from './collections.ts';
 import { judgeCounter } from './counter.ts';
-import { answersOf, invariant } from './invariant.ts';
-import type { Breach, Invariant } from './invariant.ts';
+import { successfulOperations, invariant } from './invariant.ts';
+import type { Breach, InvariantJudgement } from './invariant.ts';
 import { judgeQueue } from './queue.ts';
 import type { QueueBreach } from './queue.ts';
 import { judgeBalances, judgeBookings, judgeSales } from './wallets.ts';
 
-/** Absent: the history is of something else. */
+/** Results by invariant. An invariant that does not apply to the history is absent. */
 export interface DomainJudged {
-  readonly bank?: Invariant<BankBreach>;
+  readonly bank?: InvariantJudgement<BankBreach>;
   readonly set?: SetJudged;
-  readonly queue?: Invariant<QueueBreach>;
-  readonly counter?: Invariant<'counter'>;
-  readonly uniqueIds?: Invariant<'twice'>;
-  readonly doubleBooking?: Invariant<'double-booking'>;
-  readonly overselling?: Invariant<'overselling'>;
-  readonly negative?: Invariant<'negative'>;
+  readonly queue?: InvariantJudgement<QueueBreach>;
+  readonly counter?: InvariantJudgement<'counter'>;
+  readonly uniqueIds?: InvariantJudgement<'twice'>;
+  readonly doubleBooking?: InvariantJudgement<'double-booking'>;
+  readonly overselling?: InvariantJudgement<'overselling'>;
+  readonly negative?: InvariantJudgement<'negative'>;
 }
 
-/** Of which operations an invariant says anything. */
+/** Selects the operations that an invariant covers. */
 export type Scope = (record: OperationRecord) => boolean;
 
-/** Of a run. `initial`: what each key of a service held at first. */
+/** Checks the invariants of a simulated run. `initial` returns a key's initial value. */
 export function judgeDomain(
   records: readonly OperationRecord[],
   initial: (service: string, key: Key) => number,
   scopes: Partial<Record<'doubleBooking' | 'overselling', Scope>> = {},
 ): DomainJudged {
-  // A breach names operations by position, so the others keep theirs, as operations without effect.
+  // Breaches refer to operations by index, so mark out-of-scope operations as failed instead of removing them.
   const within = (scope: Scope = () => true): readonly OperationRecord[] =>
     records.map((record) => (scope(record) ? record : { ...record, outcome: 'failed' }));
   return {
@@ -46,7 +46,7 @@ export function judgeDomain(
   };
 }
 
-/** Of an imported history. */
+/** Checks the invariants that apply to an imported history. */
 export function judgeRecordedDomain(
   history: RecordedHistory,
   options: BankOptions = {},
@@ -54,26 +54,27 @@ export function judgeRecordedDomain(
   const { model, init, events } = history;
   const operations = operationsOf(events);
   const ids = judgeUniqueIds(operations);
-  const handedOut = ids.checked > 0 ? { uniqueIds: ids } : {};
+  const idResults = ids.checked > 0 ? { uniqueIds: ids } : {};
   if (model === 'bank') {
-    // Where the first balances are not known, the first read says what the total is.
-    const first = init ?? answersOf(operations).find(({ f }) => f === 'read')?.answered ?? {};
+    // If the initial balances are unknown, take the total from the first read.
+    const first =
+      init ?? successfulOperations(operations).find(({ f }) => f === 'read')?.answered ?? {};
     return { bank: judgeBank(first as Accounts, operations, options) };
   }
-  if (model === 'set') return { ...handedOut, set: judgeSet(operations) };
+  if (model === 'set') return { ...idResults, set: judgeSet(operations) };
   if (model === 'queue' || model === 'unordered-queue') {
     return { queue: judgeQueue(init as readonly unknown[], operations) };
   }
-  if (model === 'counter') return { ...handedOut, counter: judgeCounter(Number(init), operations) };
-  if (!isOfRegisters(model)) return handedOut;
-  return { ...handedOut, doubleBooking: judgeRecordedBookings(history, operations) };
+  if (model === 'counter') return { ...idResults, counter: judgeCounter(Number(init), operations) };
+  if (!isOfRegisters(model)) return idResults;
+  return { ...idResults, doubleBooking: judgeRecordedBookings(history, operations) };
 }
 
-/** Key by key: the records of a whole long history would outlive many garbage collections. */
+/** Checks for double bookings key by key. Converting a long history at once would put pressure on the GC. */
 function judgeRecordedBookings(
   history: RecordedHistory,
   operations: readonly RecordedOperation[],
-): Invariant<'double-booking'> {
+): InvariantJudgement<'double-booking'> {
   const events = byKey(history.events);
   const firsts: Breach<'double-booking'>[] = [];
   let [checked, breaches] = [0, 0];

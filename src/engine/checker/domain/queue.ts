@@ -1,19 +1,18 @@
 /**
- * What is put into a queue and taken out of it, whatever its order; Jepsen's total queue has these names:
- *
- *   unexpected    taken, though nobody had put it in
- *   duplicated    taken more often than it was put in
- *   lost          put in for certain and never taken, though the queue was found empty after that
+ * Queue checks that ignore order, named as in Jepsen's total-queue:
+ * - unexpected: dequeued but never enqueued
+ * - duplicated: dequeued more often than enqueued
+ * - lost: acknowledged but never dequeued, although the queue was later found empty
  */
 import { byKey } from '../../history/recorded.ts';
 import type { RecordedOperation } from '../../history/recorded.ts';
 import { invariant } from './invariant.ts';
-import type { Breach, Invariant } from './invariant.ts';
+import type { Breach, InvariantJudgement } from './invariant.ts';
 
 export type QueueBreach = 'unexpected' | 'duplicated' | 'lost';
 
 interface Item {
-  /** Who put it in, or may have; `done` for certain. */
+  /** Enqueues of this item that may have taken effect. `done` is true for acknowledged ones. */
   readonly put: { readonly at: number; readonly done: boolean; readonly end: number }[];
   readonly taken: number[];
 }
@@ -21,7 +20,7 @@ interface Item {
 export function judgeQueue(
   init: readonly unknown[],
   operations: readonly RecordedOperation[],
-): Invariant<QueueBreach> {
+): InvariantJudgement<QueueBreach> {
   const judged = [...byKey(operations).values()].map((own) => breachesOf(init, own));
   return invariant(
     judged.reduce((sum, { items }) => sum + items, 0),
@@ -38,7 +37,7 @@ function breachesOf(init: readonly unknown[], operations: readonly RecordedOpera
     return item;
   };
   for (const value of init) itemOf(value).put.push({ at: -1, done: true, end: -1 });
-  // One of unknown end may have taken anything.
+  // A dequeue with unknown outcome may have removed any one item, and a drain any number.
   const open = operations
     .filter(({ f, type }) => f !== 'enqueue' && type === 'info')
     .reduce((sum, { f }) => sum + (f === 'drain' ? Infinity : 1), 0);
@@ -50,8 +49,8 @@ function breachesOf(init: readonly unknown[], operations: readonly RecordedOpera
       continue;
     }
     if (type !== 'ok') continue;
-    const told = f === 'drain' ? (answered as readonly unknown[]) : [answered];
-    for (const value of told) if (value !== null) itemOf(value).taken.push(index);
+    const returned = f === 'drain' ? (answered as readonly unknown[]) : [answered];
+    for (const value of returned) if (value !== null) itemOf(value).taken.push(index);
     if ((f === 'drain' || answered === null) && call > emptyAt) [emptyAt, emptied] = [call, index];
   }
   const breaches: Breach<QueueBreach>[] = [];

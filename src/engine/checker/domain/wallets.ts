@@ -1,18 +1,17 @@
 /**
- * Wallets, stocks and seats of a run: what was given away must have been there, and only once.
- *
- *   double booking   two confirmed changes of one version: both were promised the same thing
- *   overselling      more was given away than there ever was
- *   negative         somebody was told a balance below zero
+ * Invariants for a run's wallets, stocks and seats:
+ * - double booking: two acknowledged updates of the same version
+ * - overselling: more was paid out than was ever available
+ * - negative: a client saw a balance below zero
  */
 import type { OperationRecord } from '../../history/history.ts';
 import type { Key } from '../../model.ts';
 import { invariant } from './invariant.ts';
-import type { Breach, Invariant } from './invariant.ts';
+import type { Breach, InvariantJudgement } from './invariant.ts';
 
 type Placed = OperationRecord & { readonly at: number };
 
-/** Operations that were told yes or no, in the order in which they were. */
+/** Operations that succeeded or were declined, in completion order. */
 function answeredOf(records: readonly OperationRecord[]): readonly Placed[] {
   return records
     .map((record, at): Placed => ({ ...record, at }))
@@ -20,7 +19,9 @@ function answeredOf(records: readonly OperationRecord[]): readonly Placed[] {
     .toSorted((a, b) => a.finishedIndex - b.finishedIndex);
 }
 
-export function judgeBookings(records: readonly OperationRecord[]): Invariant<'double-booking'> {
+export function judgeBookings(
+  records: readonly OperationRecord[],
+): InvariantJudgement<'double-booking'> {
   const taken = new Map<string, number>();
   const breaches: Breach<'double-booking'>[] = [];
   let checked = 0;
@@ -28,7 +29,7 @@ export function judgeBookings(records: readonly OperationRecord[]): Invariant<'d
     const from = op.f === 'cas' ? op.expected : seen?.id;
     if (outcome !== 'ok' || (op.f !== 'update' && op.f !== 'cas') || from === undefined) continue;
     checked++;
-    // The version there was at first is another one for each key.
+    // Include the key, because all keys share the same initial version id.
     const version = `${service}/${op.key} ${from}`;
     const other = taken.get(version);
     if (other === undefined) taken.set(version, at);
@@ -40,21 +41,21 @@ export function judgeBookings(records: readonly OperationRecord[]): Invariant<'d
   return invariant(checked, breaches);
 }
 
-/** What has gone in and out of one stock. */
+/** Running totals for one stock. */
 interface Stock {
-  /** All that can ever have been there. */
+  /** Upper bound on the amount that was ever available. */
   there: number;
   sold: number;
   readonly sales: { readonly at: number; readonly amount: number }[];
 }
 
-/** `initial`: what each key of a service held at first. */
+/** Checks for overselling. `initial` returns a key's initial value. */
 export function judgeSales(
   records: readonly OperationRecord[],
   initial: (service: string, key: Key) => number,
-): Invariant<'overselling'> {
+): InvariantJudgement<'overselling'> {
   const stocks = new Map<string, Stock>();
-  // A write says how much there is, whatever had been sold: no sum holds for such a stock.
+  // Skip keys that are overwritten by a write or CAS, which invalidates the running totals.
   const written = new Set(
     records
       .filter(({ op }) => op.f === 'write' || op.f === 'cas')
@@ -70,15 +71,14 @@ export function judgeSales(
     let stock = stocks.get(name);
     if (!stock) stocks.set(name, (stock = { there: initial(service, op.key), sold: 0, sales: [] }));
     const { kind, amount } = op.change;
-    // What is being put in may be there from the moment it was asked for; what is paid is gone for
-    // certain when that is confirmed.
+    // An add may take effect as soon as it is invoked; a payment is certain only once acknowledged.
     if (kind === 'add' && !isAnswer) stock.there += Math.max(amount, 0);
     if (kind !== 'pay' || !isAnswer || outcome !== 'ok') continue;
     checked++;
     stock.sold += amount;
     const { there: expected, sold: found, sales } = stock;
     if (found > expected) {
-      const blame = enough(sales, expected - amount);
+      const blame = fewestSalesExceeding(sales, expected - amount);
       breaches.push({ kind: 'overselling', at, blame, of: op.key, found, expected });
     }
     sales.push({ at, amount });
@@ -87,7 +87,7 @@ export function judgeSales(
 }
 
 /** The fewest sales that together exceed `left`. */
-function enough(sales: Stock['sales'], left: number): readonly number[] {
+function fewestSalesExceeding(sales: Stock['sales'], left: number): readonly number[] {
   const found: number[] = [];
   let sum = 0;
   for (const { at, amount } of sales.toSorted((a, b) => b.amount - a.amount)) {
@@ -104,7 +104,7 @@ interface Moment {
   readonly isAnswer: boolean;
 }
 
-/** Every operation as it was asked and as it was answered, in the order of the history. */
+/** The invocations and completions of all operations, in history order. */
 function momentsOf(records: readonly OperationRecord[]): readonly Moment[] {
   const moments: Moment[] = [];
   records.forEach((record, at) => {
@@ -114,7 +114,7 @@ function momentsOf(records: readonly OperationRecord[]): readonly Moment[] {
   return moments.filter(() => true);
 }
 
-export function judgeBalances(records: readonly OperationRecord[]): Invariant<'negative'> {
+export function judgeBalances(records: readonly OperationRecord[]): InvariantJudgement<'negative'> {
   const answered = answeredOf(records);
   const breaches: Breach<'negative'>[] = [];
   for (const { at, op, seen, data } of answered) {

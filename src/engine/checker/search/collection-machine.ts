@@ -1,28 +1,28 @@
-/** A sequential object for the search: its states and actions are numbered as they are met. */
+/** Adapts a sequential object to the search by numbering its states and actions on first use. */
 import type { RecordedOperation } from '../../history/recorded.ts';
 import type { Sequential } from './collections.ts';
 import { IMPOSSIBLE, Numbering } from './machine.ts';
-import type { Machine, Task } from './machine.ts';
+import type { Machine, SearchTask } from './machine.ts';
 
-/** What is remembered of a state, in characters: its text and so many more. */
+/** Memory overhead per stored state, in characters, on top of its JSON text. */
 const MORE_CHARACTERS = 400;
-/** So many are worth a step of the search, lest they fill the memory before the budget ends. */
+/** Stored characters that count as one search step, so that the step budget also bounds memory. */
 const CHARACTERS_A_STEP = 100;
 
 export class CollectionMachine<State> implements Machine {
   readonly initial = 0;
-  readonly tasks: readonly Task[];
+  readonly tasks: readonly SearchTask[];
   private characters = 0;
   private readonly object: Sequential<State>;
   private readonly states: State[];
   private readonly stateNumbers = new Numbering();
-  /** One operation of each action. */
+  /** One representative operation per action. */
   private readonly operations: RecordedOperation[] = [];
   private readonly wanted: unknown[] = [];
   private readonly wantNumbers = new Numbering();
-  /** Per state, what was found out of each action there. */
-  private readonly led: Map<number, number>[] = [new Map()];
-  private readonly lacked: Map<number, readonly number[]>[] = [new Map()];
+  /** Memoized results of `step` and `wants`, by state and action. */
+  private readonly transitions: Map<number, number>[] = [new Map()];
+  private readonly wantsByState: Map<number, readonly number[]>[] = [new Map()];
 
   constructor(object: Sequential<State>, operations: readonly RecordedOperation[]) {
     this.object = object;
@@ -30,7 +30,7 @@ export class CollectionMachine<State> implements Machine {
     this.stateNumbers.of(JSON.stringify(object.initial));
     const actions = new Numbering();
     this.tasks = operations
-      .filter((operation) => operation.type !== 'fail' && !this.isMute(operation))
+      .filter((operation) => operation.type !== 'fail' && !this.isUnansweredRead(operation))
       .map((operation) => {
         const { f, type, asked, answered, call, end } = operation;
         const action = actions.of(JSON.stringify([f, type, asked, answered]));
@@ -44,19 +44,19 @@ export class CollectionMachine<State> implements Machine {
   }
 
   step(state: number, action: number): number {
-    const known = this.led[state]!.get(action);
+    const known = this.transitions[state]!.get(action);
     if (known !== undefined) return known;
     const after = this.object.after(this.states[state]!, this.operations[action]!);
     const text = JSON.stringify(after);
-    const led = after === undefined ? IMPOSSIBLE : this.stateNumbers.of(text);
-    if (led === this.states.length) {
+    const nextState = after === undefined ? IMPOSSIBLE : this.stateNumbers.of(text);
+    if (nextState === this.states.length) {
       this.characters += text.length + MORE_CHARACTERS;
       this.states.push(after!);
-      this.led.push(new Map());
-      this.lacked.push(new Map());
+      this.transitions.push(new Map());
+      this.wantsByState.push(new Map());
     }
-    this.led[state]!.set(action, led);
-    return led;
+    this.transitions[state]!.set(action, nextState);
+    return nextState;
   }
 
   looks(action: number): boolean {
@@ -64,7 +64,7 @@ export class CollectionMachine<State> implements Machine {
   }
 
   wants(state: number, action: number): readonly number[] {
-    const known = this.lacked[state]!.get(action);
+    const known = this.wantsByState[state]!.get(action);
     if (known) return known;
     const wants = this.object.wants?.(this.states[state]!, this.operations[action]!) ?? [];
     const numbers = wants.map((want) => {
@@ -72,7 +72,7 @@ export class CollectionMachine<State> implements Machine {
       this.wanted[number] = want;
       return number;
     });
-    this.lacked[state]!.set(action, numbers);
+    this.wantsByState[state]!.set(action, numbers);
     return numbers;
   }
 
@@ -80,8 +80,8 @@ export class CollectionMachine<State> implements Machine {
     return this.object.gives?.(this.operations[action]!, this.wanted[want]) === true;
   }
 
-  /** Looked, and was not told what it saw. */
-  private isMute(operation: RecordedOperation): boolean {
+  /** True for a read-only operation without a result, which constrains nothing. */
+  private isUnansweredRead(operation: RecordedOperation): boolean {
     return this.object.looks(operation) && operation.type !== 'ok';
   }
 }

@@ -1,6 +1,6 @@
 /**
- * Models whose state is more than one value, as the sequential objects they are. What no operation was
- * ever told makes no difference, so states that differ in nothing else are made the same.
+ * Sequential specifications of the collection models. States that differ only in values that no operation observed
+ * are merged.
  */
 import { firstUnder } from '../../history/recorded.ts';
 import type { RecordedOperation } from '../../history/recorded.ts';
@@ -8,16 +8,16 @@ import type { RecordedOperation } from '../../history/recorded.ts';
 export interface Sequential<State> {
   readonly initial: State;
   /**
-   * The state after an operation; undefined if the object would have answered otherwise. Where the
-   * answer is not known (`type` is `info`), any will do.
+   * The state after `operation`, or undefined if its result is impossible in `state`. An `info` operation may have
+   * had any result.
    */
   after(state: State, operation: RecordedOperation): State | undefined;
-  /** Whether an operation only looks. */
+  /** True if the operation is read-only. */
   looks(operation: RecordedOperation): boolean;
-  /** See `Machine`; left out, nothing is known to be wanted. */
+  /** Optional pruning hint; see `Machine.wants`. */
   wants?(state: State, operation: RecordedOperation): readonly unknown[];
   gives?(operation: RecordedOperation, want: unknown): boolean;
-  /** See `Task`. */
+  /** Optional pruning hint; see `Task.expires`. */
   expires?(operation: RecordedOperation): number;
 }
 
@@ -28,7 +28,7 @@ const same = (a: unknown, b: unknown): boolean =>
   a === b || JSON.stringify(a) === JSON.stringify(b);
 const isRead = ({ f }: RecordedOperation): boolean => f === 'read';
 
-/** Get, put and append of a text; null is one that leads to no answer anybody got. */
+/** A string with get, put and append. The null state stands for any string that is no prefix of a read result. */
 export function appendable(init: unknown, operations: Operations): Sequential<string | null> {
   const isGet = ({ f }: RecordedOperation): boolean => f === 'get';
   const answers = operations
@@ -53,14 +53,14 @@ export function appendable(init: unknown, operations: Operations): Sequential<st
       const text = f === 'put' ? (asked as string) : `${state!}${asked as string}`;
       return leadsOn(text) ? text : null;
     },
-    // What was appended in a wrong order stays so until the next put.
+    // Appends in the wrong order can only be undone by a put.
     wants: (state, { answered }) =>
       state === null || !(answered as string).startsWith(state) ? [answered] : [],
     gives: ({ f, asked }, answer) => f === 'put' && (answer as string).startsWith(asked as string),
   };
 }
 
-/** First in, first out; a dequeue that was told null found it empty. */
+/** A FIFO queue. A dequeue that returned null found the queue empty. */
 export function queue(init: unknown): Sequential<readonly unknown[]> {
   return {
     initial: init as readonly unknown[],
@@ -73,10 +73,10 @@ export function queue(init: unknown): Sequential<readonly unknown[]> {
   };
 }
 
-/** Somebody took one, and nobody knows which. */
+/** Marks a dequeue that removed an unknown item. */
 const TAKEN = '';
 
-/** A queue that promises no order: it gives out what is in it, whichever; `drain` takes all there is. */
+/** An unordered queue: `dequeue` returns any item, `drain` returns all. */
 export function bag(init: unknown): Sequential<readonly string[]> {
   const text = (item: unknown): string => JSON.stringify(item);
   const without = (state: readonly string[], items: readonly unknown[]) =>
@@ -84,7 +84,7 @@ export function bag(init: unknown): Sequential<readonly string[]> {
       const at = left?.indexOf(text(item)) ?? -1;
       return at < 0 ? undefined : left!.toSpliced(at, 1);
     }, state);
-  /** Nothing was left: each that is still counted was taken by one of those. */
+  /** The queue was found empty, so each remaining item must cancel against a `TAKEN` marker. */
   const emptied = (state: readonly string[]): readonly string[] | undefined => {
     const left = state.filter((item) => item !== TAKEN).length;
     return 2 * left > state.length ? undefined : state.slice(0, state.length - 2 * left);
@@ -103,8 +103,8 @@ export function bag(init: unknown): Sequential<readonly string[]> {
   };
 }
 
-/** Its state is the members' texts, sorted. */
-export function set(init: unknown): Sequential<readonly string[]> {
+/** A set. The state is the sorted list of its members as JSON. */
+export function sequentialSet(init: unknown): Sequential<readonly string[]> {
   const texts = (members: unknown): string[] =>
     (members as readonly unknown[]).map((member) => JSON.stringify(member)).sort();
   return {
@@ -116,17 +116,17 @@ export function set(init: unknown): Sequential<readonly string[]> {
       return f === 'add' ? [...others, JSON.stringify(asked)].sort() : others;
     },
     wants(state, { answered }) {
-      const [told, there] = [new Set(texts(answered)), new Set(state)];
+      const [returned, there] = [new Set(texts(answered)), new Set(state)];
       return [
-        ...[...told].filter((member) => !there.has(member)).map((member) => ['add', member]),
-        ...state.filter((member) => !told.has(member)).map((member) => ['remove', member]),
+        ...[...returned].filter((member) => !there.has(member)).map((member) => ['add', member]),
+        ...state.filter((member) => !returned.has(member)).map((member) => ['remove', member]),
       ];
     },
     gives: ({ f, asked }, want) => same([f, JSON.stringify(asked)], want),
   };
 }
 
-export function counter(init: unknown): Sequential<number> {
+export function sequentialCounter(init: unknown): Sequential<number> {
   return {
     initial: init as number,
     looks: isRead,
@@ -138,8 +138,8 @@ export function counter(init: unknown): Sequential<number> {
 }
 
 /**
- * Nobody transfers what is not there. Null: the balances are not known until the first read says them,
- * which therefore does more than look.
+ * A bank without overdrafts. The null state means that the balances are unknown until the first read, which is
+ * therefore not read-only.
  */
 export function bank(init: unknown, operations: Operations): Sequential<Table | null> {
   const answers = init === null ? operations.filter((one) => isRead(one) && one.type === 'ok') : [];
@@ -163,15 +163,14 @@ export function bank(init: unknown, operations: Operations): Sequential<Table | 
 interface Step {
   readonly reads: boolean;
   readonly key: string;
-  /** As text. */
+  /** The value as JSON. */
   readonly value: string;
 }
 
 /**
- * A transaction is one operation: a list of reads and writes, each with key and value. A read of null was not
- * told, or (`isNilSeen`) saw that nothing had been written. Where `init` is no table, it is what every key
- * holds. The state has only keys that were written and will still be read: for each a text, or null for a
- * value that nobody was told.
+ * Registers accessed by transactions, each a list of reads and writes. A null read has no result or, with
+ * `isNilSeen`, saw an unwritten key. A scalar `init` applies to every key. The state holds only written keys that
+ * are read later, as JSON, or null for a value that is never read.
  */
 export function multiRegister(
   init: unknown,
@@ -180,7 +179,7 @@ export function multiRegister(
 ): Sequential<Readonly<Record<string, string | null>>> {
   const steps = new Map(operations.map((operation) => [operation, stepsOf(operation, isNilSeen)]));
   const name = ({ key, value }: Step): string => JSON.stringify([key, value]);
-  const told = new Set(
+  const returned = new Set(
     [...steps.values()].flatMap((each) => each.filter(({ reads }) => reads).map(name)),
   );
   const lastRead = new Map<string, number>();
@@ -199,10 +198,10 @@ export function multiRegister(
       const after = { ...state };
       for (const step of steps.get(operation)!) {
         const { reads, key, value } = step;
-        if (!reads) after[key] = told.has(name(step)) ? value : null;
+        if (!reads) after[key] = returned.has(name(step)) ? value : null;
         else if (valueIn(after, key) !== value) return undefined;
       }
-      // What only looks must leave the state as it is.
+      // A read-only transaction must return the state unchanged.
       if (this.looks(operation)) return state;
       const live = Object.entries(after).filter(([key]) => readUntil(key) > operation.call);
       return sorted(Object.fromEntries(live));
@@ -220,13 +219,13 @@ export function multiRegister(
   };
 }
 
-/** What a transaction did and, if it was told anything, saw. */
+/** A transaction's writes and, if it succeeded, its reads. */
 function stepsOf(
   { type, asked, answered }: RecordedOperation,
   isNilSeen: boolean,
 ): readonly Step[] {
-  const told = type === 'ok';
-  return ((told ? answered : asked) as readonly (readonly unknown[])[])
+  const returned = type === 'ok';
+  return ((returned ? answered : asked) as readonly (readonly unknown[])[])
     .map(([f, key, value]) => {
       return {
         reads: f === 'read' || f === 'r',
@@ -234,10 +233,10 @@ function stepsOf(
         value: JSON.stringify(value ?? null),
       };
     })
-    .filter(({ reads, value }) => !reads || (told && (isNilSeen || value !== 'null')));
+    .filter(({ reads, value }) => !reads || (returned && (isNilSeen || value !== 'null')));
 }
 
-/** Equal tables read alike. */
+/** Sorts the keys so that equal tables serialise identically. */
 function sorted<Value>(table: Readonly<Record<string, Value>>): Readonly<Record<string, Value>> {
   return Object.fromEntries(Object.entries(table).sort(([a], [b]) => (a < b ? -1 : 1)));
 }

@@ -1,23 +1,23 @@
 /**
- * The configurations a search has been in (Lowe 2017). Found by hash, then compared in full. One that
- * spent more operations of unknown outcome than a known one, and is else the same, leads nowhere new.
+ * The set of configurations that a search has visited (Lowe 2017), looked up by hash and compared in full. A
+ * configuration is redundant if it equals a known one but has used more operations of unknown outcome.
  */
 
-/** Beyond this many numbers nothing more is remembered: the search stays right, and slows down. */
+/** Store size in integers beyond which nothing is added. The search stays correct but slows down. */
 const MOST = 2 ** 25;
 const HEADER = 3;
 
 export class Configurations {
-  /** Offset of the newest entry of each bucket; 0: none. */
+  /** Offset of each bucket's newest entry; 0 if the bucket is empty. */
   private buckets = new Int32Array(64);
-  /** Entries: the next of the bucket, hash, length, what must be equal, what was spent. */
+  /** Entry layout: next offset in the bucket, hash, length of `same`, `same`, `spent`. */
   private store = new Int32Array(1024);
-  /** Entries looked at so far: where many operations may have happened, that is most of the work. */
+  /** Entries compared so far. This dominates the cost when many operations have unknown outcomes. */
   compared = 0;
   private used = 1;
   private count = 0;
 
-  /** Remembers a configuration; false if it, or a better one, was known. */
+  /** Adds a configuration. Returns false if an equal or better one is already known. */
   add(same: readonly number[], spent: readonly number[]): boolean {
     const hash = hashOf(same);
     const { store } = this;
@@ -45,7 +45,7 @@ export class Configurations {
       larger.set(this.store);
       this.store = larger;
     }
-    if (++this.count > this.buckets.length) this.spread();
+    if (++this.count > this.buckets.length) this.rehash();
     const at = this.used;
     const bucket = hash & (this.buckets.length - 1);
     this.store[at] = this.buckets[bucket]!;
@@ -57,7 +57,7 @@ export class Configurations {
     this.used += size;
   }
 
-  private spread(): void {
+  private rehash(): void {
     const { store } = this;
     const old = this.buckets;
     this.buckets = new Int32Array(4 * old.length);

@@ -1,24 +1,30 @@
-/** What proves that a history has no order: the smallest part without one, who is to blame, and why. */
+/** Builds the witness for a non-linearizable history: a minimal subset, the blamed operation and a cycle. */
 import type { RecordedModel, RecordedOperation } from '../../history/recorded.ts';
 import type { Witness } from '../judgement.ts';
-import { circleOf } from './circle.ts';
-import { accessesOf, isSame, makingsOf, seeable, sourcesOf } from './sources.ts';
-import { Part, smallest } from './witness.ts';
+import { orderingCycleOf } from './cycle.ts';
+import {
+  accessesOf,
+  isSameRecordedValue,
+  valueWritesOf,
+  visibleWrites,
+  sourcesOf,
+} from './sources.ts';
+import { HistorySubset, smallest } from './witness.ts';
 
 type Operations = readonly RecordedOperation[];
 
-/** Asks whether some order explains operations; the answer comes from outside, when there is time. */
-export type Asking<Result> = Generator<Operations, Result, boolean>;
+/** A generator that yields sets of operations and is resumed with whether they are linearizable. */
+export type LinearizabilityQueries<Result> = Generator<Operations, Result, boolean>;
 
-/** `known` are the operations of one object that has no order, and had one before its last event. */
+/** Builds a witness from `known`, one object's operations, which were linearizable until their last event. */
 export function* explain(
   model: RecordedModel,
   init: unknown,
   known: Operations,
-): Asking<Witness | null> {
+): LinearizabilityQueries<Witness | null> {
   const sources = sourcesOf(model, known);
   if (!sources) return null;
-  const whole = new Part(
+  const whole = new HistorySubset(
     model,
     known,
     sources,
@@ -28,14 +34,14 @@ export function* explain(
   const members = part.members.map((at) => known[at]!);
   const blamed = toBlame(members);
   const fine: unknown[] = [];
-  for (const answered of answersTo(model, init, known, blamed)) {
-    if (isSame(answered, blamed.answered)) continue;
+  for (const answered of candidateResults(model, init, known, blamed)) {
+    if (isSameRecordedValue(answered, blamed.answered)) continue;
     const other = { ...blamed, answered };
     if (yield known.map((each) => (each === blamed ? other : each))) fine.push(answered);
   }
   return {
     operations: members.map(({ index }) => index),
-    edges: circleOf(model, init, part.operations, blamed.index),
+    edges: orderingCycleOf(model, init, part.operations, blamed.index),
     blame: blamed.index,
     fine,
   };
@@ -43,17 +49,17 @@ export function* explain(
 
 const ANSWERED: ReadonlySet<string> = new Set(['read', 'get', 'dequeue', 'txn', 'update']);
 
-/** Whoever was answered last; if nobody was, whoever was done last. */
+/** The last operation to return a value or, if there is none, the last to complete. */
 function toBlame(members: Operations): RecordedOperation {
-  const told = members.filter(({ f, type }) => type === 'ok' && ANSWERED.has(f));
+  const answeredOperations = members.filter(({ f, type }) => type === 'ok' && ANSWERED.has(f));
   const done = members.filter(({ end }) => end !== Infinity);
-  return (told.length > 0 ? told : done).reduce((last, each) =>
+  return (answeredOperations.length > 0 ? answeredOperations : done).reduce((last, each) =>
     each.end > last.end ? each : last,
   );
 }
 
-/** Answers that the operation might have had instead; whether they are any better is still to be seen. */
-function answersTo(
+/** Candidate alternative results for `operation`. The caller checks which of them are valid. */
+function candidateResults(
   model: RecordedModel,
   init: unknown,
   known: Operations,
@@ -73,13 +79,13 @@ function answersTo(
       init,
       ...put.map(({ asked }) => asked),
       ...got.map(({ answered }) => answered),
-      // Perhaps only the last of all was missing.
+      // The result may be missing only a final append.
       ...append.map(({ asked }) => `${operation.answered as string}${asked as string}`),
     ]);
   }
   if ((f !== 'read' && f !== 'update') || (model === 'bank' && init === null)) return [];
   const accesses = known.map((each) => accessesOf(model, each) ?? []);
-  const values = seeable(makingsOf(known, accesses), operation)
+  const values = visibleWrites(valueWritesOf(known, accesses), operation)
     .filter(({ at }) => known[at] !== operation)
     .map(({ value }) => value);
   const seen = distinct([init, ...values]);

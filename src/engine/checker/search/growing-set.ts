@@ -1,15 +1,16 @@
 /**
- * Whether some order explains a set to which nothing was added twice and from which nothing was taken,
- * in little more than the time it takes to sort. Each read has all that the one before it had, so they
- * say in which order everything came: what the first of them shows, the first, what only the second
- * shows, the second, and so on. That must not contradict who was done before whom began.
+ * Checks linearizability of a grow-only set with unique adds in about sorting time. Each read must contain the
+ * previous one, so sorting reads by size orders the adds and reads; that order must agree with real time.
  */
 import type { RecordedOperation } from '../../history/recorded.ts';
-import { SwiftQuest } from './quest.ts';
-import type { Quest } from './quest.ts';
+import { DirectCheck } from './incremental-search.ts';
+import type { IncrementalSearch } from './incremental-search.ts';
 
-/** Null: something was added twice, or removed. */
-export function growingSet(init: unknown, known: readonly RecordedOperation[]): Quest | null {
+/** Returns null if an element was added twice or removed, which needs the general search. */
+export function growingSet(
+  init: unknown,
+  known: readonly RecordedOperation[],
+): IncrementalSearch | null {
   const happened = known.filter(({ type }) => type !== 'fail');
   const first = new Set((init as readonly unknown[]).map((value) => JSON.stringify(value)));
   const adds = new Map<string, RecordedOperation>();
@@ -20,7 +21,7 @@ export function growingSet(init: unknown, known: readonly RecordedOperation[]): 
     adds.set(name, operation);
   }
   const reads = happened.filter(({ f, type }) => f === 'read' && type === 'ok');
-  return new SwiftQuest(known.length, () => hasOrder(first, adds, reads));
+  return new DirectCheck(known.length, () => hasOrder(first, adds, reads));
 }
 
 function hasOrder(
@@ -28,30 +29,30 @@ function hasOrder(
   adds: ReadonlyMap<string, RecordedOperation>,
   reads: readonly RecordedOperation[],
 ): boolean {
-  const told = reads
+  const readsBySize = reads
     .filter(({ answered }) => answered !== null)
     .map((read) => ({ read, members: read.answered as readonly unknown[] }))
     .sort((a, b) => a.members.length - b.members.length);
   const seen = new Set<string>();
-  /** When the last of those that came earlier in that order began. */
+  /** The latest invocation among the operations ordered so far. */
   let begun = -Infinity;
   let [same, sameBegun] = [-Infinity, -Infinity];
-  for (const { read, members } of told) {
+  for (const { read, members } of readsBySize) {
     const names = new Set(members.map((member) => JSON.stringify(member)));
     if (names.size < members.length) return false;
     for (const name of [...first, ...seen]) if (!names.has(name)) return false;
-    // Reads of the same members may come in any order.
+    // Reads with the same members may be in any order.
     if (names.size !== same) begun = Math.max(begun, sameBegun);
     same = names.size;
-    let news = begun;
+    let latestAdd = begun;
     for (const name of names) {
       if (seen.has(name) || first.has(name)) continue;
       const add = adds.get(name);
       if (!add || add.end < begun) return false;
       seen.add(name);
-      news = Math.max(news, add.call);
+      latestAdd = Math.max(latestAdd, add.call);
     }
-    begun = news;
+    begun = latestAdd;
     if (read.end < begun) return false;
     sameBegun = Math.max(sameBegun, read.call);
   }

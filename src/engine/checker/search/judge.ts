@@ -1,54 +1,54 @@
 /**
- * The offline check of linearizability. It works in slices, so that whoever runs it can tell how far it
- * is, and stop: `while (!judge.run(10_000)) ...`.
+ * The offline linearizability check. It runs in slices, so callers can report progress or stop: `while
+ * (!judge.run(10_000)) ...`.
  */
 import type { RecordedHistory } from '../../history/recorded.ts';
 import type { Judgement, Witness } from '../judgement.ts';
 import type { Verdict } from '../verdict.ts';
 import { explain } from './explain.ts';
-import { firstOf, knownAt, objectsOf, questFor } from './objects.ts';
+import { initialStateOf, operationsUntil, objectsOf, searchFor } from './objects.ts';
 import type { JudgedObject } from './objects.ts';
-import type { Quest } from './quest.ts';
+import type { IncrementalSearch } from './incremental-search.ts';
 
 export interface JudgeOptions {
-  /** Configurations to look at before the verdict is "unknown". */
+  /** Number of configurations to explore before the verdict is "unknown". */
   readonly maxSteps?: number;
-  /** Whether a violation is to be explained: its witness. On, unless said otherwise. */
+  /** Whether to compute a witness for a violation. Defaults to true. */
   readonly explained?: boolean;
-  /** Hears now and then which share of the history has been explained, 0 to 1. */
+  /** Called periodically with the fraction of the history checked, 0 to 1. */
   readonly progress?: (share: number) => void;
 }
 
 const MAX_STEPS = 4_000_000;
-/** A proof that takes longer to find than this is one of hundreds of operations. */
+/** Step budget for finding a witness. A witness that needs more has hundreds of operations. */
 const MOST_TO_EXPLAIN = 100_000;
-/** Objects take turns; each turn is longer than the one before. */
+/** Objects are searched round-robin, starting with this many steps; each round is `LONGER` times longer. */
 const FIRST_TURN = 2000;
 const LONGER = 4;
-/** Between two reports of progress. */
+/** Search steps between progress reports. */
 const SLICE = 20_000;
 
-/** An object that is not explained yet, and the search for an order, once it has begun. */
-interface Suspect {
+/** An object not yet shown to be linearizable, and its search once started. */
+interface PendingObject {
   readonly object: JudgedObject;
-  quest: Quest | null;
+  quest: IncrementalSearch | null;
 }
 
 export class LinearizabilityJudge {
-  /** Which share of the operations has been explained, as far as is known; it never falls. */
+  /** Fraction of the operations linearized so far. Never decreases. */
   share = 0;
   private readonly history: RecordedHistory;
   private readonly options: JudgeOptions;
   private readonly objects: readonly JudgedObject[];
   private readonly operations: number;
-  /** Position of the last event. */
+  /** Index of the last event. */
   private readonly end: number;
   private readonly work: Generator<void, void>;
   private steps = 0;
   private allowed = 0;
   private explainedOperations = 0;
-  /** Who is being looked at. */
-  private suspect: Suspect | null = null;
+  /** The object currently being searched. */
+  private current: PendingObject | null = null;
   private verdict: Verdict = 'unknown';
   private firstBad: number | null = null;
   private witness: Witness | null = null;
@@ -62,7 +62,7 @@ export class LinearizabilityJudge {
     this.work = this.judge();
   }
 
-  /** Looks at up to about `steps` configurations. True: there is a judgement. */
+  /** Explores up to about `steps` configurations. Returns true once `judgement` is final. */
   run(steps: number): boolean {
     const most = this.options.maxSteps ?? MAX_STEPS;
     this.allowed = Math.min(this.steps + steps, most);
@@ -78,8 +78,8 @@ export class LinearizabilityJudge {
 
   private explainedShare(): number {
     if (this.operations === 0) return 1;
-    const { suspect } = this;
-    const part = suspect ? (suspect.quest!.reached / this.end) * suspect.object.length : 0;
+    const { current: pending } = this;
+    const part = pending ? (pending.quest!.reached / this.end) * pending.object.length : 0;
     return (this.explainedOperations + part) / this.operations;
   }
 
@@ -87,47 +87,51 @@ export class LinearizabilityJudge {
     let until = this.end;
     let culprit: JudgedObject | null = null;
     let bad: number | null = null;
-    let suspects = this.objects.map((object): Suspect => ({ object, quest: null }));
-    for (let turn = FIRST_TURN; suspects.length > 0; turn *= LONGER) {
-      const left: Suspect[] = [];
-      for (const [at, suspect] of suspects.entries()) {
-        const { object } = suspect;
-        suspect.quest ??= this.questAt(object, until);
-        this.suspect = suspect;
-        const explained = yield* this.pursue(suspect.quest, turn);
-        this.suspect = null;
+    let pendingObjects = this.objects.map((object): PendingObject => ({ object, quest: null }));
+    for (let turn = FIRST_TURN; pendingObjects.length > 0; turn *= LONGER) {
+      const left: PendingObject[] = [];
+      for (const [at, pending] of pendingObjects.entries()) {
+        const { object } = pending;
+        pending.quest ??= this.searchUntil(object, until);
+        this.current = pending;
+        const explained = yield* this.runSearch(pending.quest, turn);
+        this.current = null;
         if (explained === true) this.explainedOperations += object.length;
-        if (explained === null) left.push(suspect);
+        if (explained === null) left.push(pending);
         if (explained !== false) continue;
         this.verdict = 'violated';
         culprit = object;
-        bad = yield* this.pin(object, suspect.quest, until);
-        // Whatever else is wrong matters only if it was wrong before.
+        bad = yield* this.findFirstBad(object, pending.quest, until);
+        // Other objects matter only if they have an earlier violation.
         until = bad - 1;
-        left.push(...suspects.slice(at + 1));
+        left.push(...pendingObjects.slice(at + 1));
         for (const other of left) other.quest = null;
         break;
       }
-      suspects = left;
+      pendingObjects = left;
     }
     this.firstBad = bad;
     if (culprit === null) this.verdict = 'ok';
     else if (this.options.explained !== false) yield* this.explain(culprit);
   }
 
-  /** Finds the first event after which nothing explains an object, from a search that found nothing. */
-  private *pin(object: JudgedObject, failed: Quest, until: number): Generator<void, number> {
+  /** Bisects for the first event that makes `object` non-linearizable, starting from the `failed` search. */
+  private *findFirstBad(
+    object: JudgedObject,
+    failed: IncrementalSearch,
+    until: number,
+  ): Generator<void, number> {
     let [first, last, guess] = [failed.reached, until, failed.limit];
     while (first < last) {
       const at: number = guess >= first && guess < last ? guess : (first + last) >> 1;
-      const quest = this.questAt(object, at);
-      if (yield* this.pursue(quest, Infinity)) {
+      const search = this.searchUntil(object, at);
+      if (yield* this.runSearch(search, Infinity)) {
         first = at + 1;
         guess = last;
       } else {
         last = at;
-        first = Math.max(first, quest.reached);
-        guess = quest.limit;
+        first = Math.max(first, search.reached);
+        guess = search.limit;
       }
     }
     return last;
@@ -135,32 +139,36 @@ export class LinearizabilityJudge {
 
   private *explain(object: JudgedObject): Generator<void, void> {
     const { model } = this.history;
-    const init = firstOf(this.history, object);
-    const explaining = explain(model, init, knownAt(object, this.firstBad!));
-    let asked = explaining.next();
+    const init = initialStateOf(this.history, object);
+    const explaining = explain(model, init, operationsUntil(object, this.firstBad!));
+    let query = explaining.next();
     const enough = this.steps + MOST_TO_EXPLAIN;
-    while (!asked.done) {
+    while (!query.done) {
       if (this.steps > enough) return;
-      const quest = questFor(model, init, asked.value);
-      asked = explaining.next((yield* this.pursue(quest, Infinity)) === true);
+      const search = searchFor(model, init, query.value);
+      query = explaining.next((yield* this.runSearch(search, Infinity)) === true);
     }
-    this.witness = asked.value;
+    this.witness = query.value;
   }
 
-  /** Searches for a turn, or as far as the caller allows at a time. */
-  private *pursue(quest: Quest, turn: number): Generator<void, boolean | null> {
-    const until = quest.steps + turn;
+  /** Runs a search for up to `turn` steps, yielding whenever the caller's slice is used up. */
+  private *runSearch(search: IncrementalSearch, turn: number): Generator<void, boolean | null> {
+    const until = search.steps + turn;
     for (;;) {
-      const before = quest.steps;
-      const explained = quest.run(Math.min(until - before, this.allowed - this.steps));
-      this.steps += quest.steps - before;
-      if (explained !== null || quest.steps >= until) return explained;
+      const before = search.steps;
+      const explained = search.run(Math.min(until - before, this.allowed - this.steps));
+      this.steps += search.steps - before;
+      if (explained !== null || search.steps >= until) return explained;
       yield;
     }
   }
 
-  private questAt(object: JudgedObject, until: number): Quest {
-    return questFor(this.history.model, firstOf(this.history, object), knownAt(object, until));
+  private searchUntil(object: JudgedObject, until: number): IncrementalSearch {
+    return searchFor(
+      this.history.model,
+      initialStateOf(this.history, object),
+      operationsUntil(object, until),
+    );
   }
 }
 

@@ -1,39 +1,38 @@
 /**
- * What the search needs of a sequential object: numbered states and numbered actions. An action is
- * what an operation did and was told, so two operations that did the same share one.
+ * The search's view of a sequential object, with numbered states and actions. An action is an operation's
+ * arguments and result, so identical operations share one action.
  */
 
-/** What `step` answers where the object could not have done that. */
+/** Returned by `step` if the action is not possible in the state. */
 export const IMPOSSIBLE = -1;
 
 export interface Machine {
-  /** The state before the first event. */
   readonly initial: number;
-  /** What its states have cost so far, in steps of the search. */
+  /** Cost of the states created so far, in search steps. */
   readonly effort: number;
   /** The state after an action, or IMPOSSIBLE. */
   step(state: number, action: number): number;
-  /** Whether an action only looks: it never changes any state. */
+  /** True if the action is read-only in every state. */
   looks(action: number): boolean;
   /**
-   * What must be given, each by some other action, before one that is impossible in a state can become
-   * possible. Not all that must be: empty is always right.
+   * Preconditions that other actions must supply (`gives`) before an impossible action can become possible. May be
+   * incomplete; an empty list is always valid.
    */
   wants(state: number, action: number): readonly number[];
   gives(action: number, want: number): boolean;
 }
 
-/** An operation as the search places it. */
-export interface Task {
+/** An operation to be placed by the search. */
+export interface SearchTask {
   readonly action: number;
-  /** Positions of the events between which it took effect; Infinity: at any later time, or never. */
+  /** Event indices between which the operation took effect. `end` is Infinity if the outcome is unknown. */
   readonly call: number;
   readonly end: number;
-  /** Of one that may never have happened: after this position nobody could tell that it did. */
+  /** For an operation of unknown outcome: the event index after which its effect cannot be observed. */
   readonly expires?: number | undefined;
 }
 
-/** Numbers for names, in the order in which they are first asked for. */
+/** Assigns consecutive numbers to names, in order of first use. */
 export class Numbering {
   private readonly numbers = new Map<string | number, number>();
 

@@ -1,43 +1,51 @@
-/** A history taken apart into the independent objects it is about, each to be judged alone. */
+/** Splits a history into independent objects, each checked separately. */
 import { byKey, operationsOf, firstUnder } from '../../history/recorded.ts';
 import type { RecordedHistory, RecordedModel, RecordedOperation } from '../../history/recorded.ts';
 import { unitsOf } from './reads-from.ts';
 import { transactionOf } from '../steps.ts';
 import { CollectionMachine } from './collection-machine.ts';
-import { appendable, bag, bank, counter, multiRegister, queue, set } from './collections.ts';
+import {
+  appendable,
+  bag,
+  bank,
+  sequentialCounter,
+  multiRegister,
+  queue,
+  sequentialSet,
+} from './collections.ts';
 import type { Sequential } from './collections.ts';
 import { growingSet } from './growing-set.ts';
-import { SwiftQuest } from './quest.ts';
-import type { Quest } from './quest.ts';
+import { DirectCheck } from './incremental-search.ts';
+import type { IncrementalSearch } from './incremental-search.ts';
 import { RegisterMachine, registerOf } from './registers.ts';
-import { Search } from './search.ts';
+import { LinearizationSearch } from './search.ts';
 import { SerialOrder } from './serial-order.ts';
 import { uniqueQueue } from './unique-queue.ts';
-import { madeOnce, uniqueValues } from './unique.ts';
+import { hasUniqueValues, uniqueValues } from './unique.ts';
 
-/** The operations of one object, in the order of their calls. */
+/** The operations on one object, in invocation order. */
 export type JudgedObject = readonly RecordedOperation[];
 
-/** The state of one such object is a table; of others, a table gives each key's own. */
+/** Models whose `init` table is one object's state. For other models it holds a value per key. */
 const WHOLE: ReadonlySet<RecordedModel> = new Set(['bank', 'multi-register', 'rw-register']);
 
-/** Linearizability is local (Herlihy & Wing 1990). */
+/** Splits a history by object, which is sound because linearizability is local (Herlihy & Wing 1990). */
 export function objectsOf({ model, events }: RecordedHistory): readonly JudgedObject[] {
   const operations = operationsOf(events);
   const isOne = model === 'bank' && operations.length > 0;
   return isOne ? [operations] : [...byKey(operations).values()];
 }
 
-/** What an object of a history was before the first event. */
-export function firstOf({ model, init }: RecordedHistory, [operation]: JudgedObject): unknown {
+/** The initial state of one of the history's objects. */
+export function initialStateOf(
+  { model, init }: RecordedHistory,
+  [operation]: JudgedObject,
+): unknown {
   return WHOLE.has(model) ? init : firstUnder(init, operation!.key);
 }
 
-/**
- * What was known when the event at `until` had happened: whatever had not completed by then may take
- * effect later, or never, also what was to fail.
- */
-export function knownAt(object: JudgedObject, until: number): JudgedObject {
+/** The history as of event `until`. Operations not yet completed get an unknown outcome, even if they fail later. */
+export function operationsUntil(object: JudgedObject, until: number): JudgedObject {
   const known: RecordedOperation[] = [];
   for (const operation of object) {
     if (operation.call > until) break;
@@ -47,40 +55,48 @@ export function knownAt(object: JudgedObject, until: number): JudgedObject {
   return known;
 }
 
-/** Looks for an order that explains operations of one object, as far as they are known. */
-export function questFor(model: RecordedModel, init: unknown, known: JudgedObject): Quest {
-  const swift = swiftQuestFor(model, init, known);
-  if (swift) return swift;
+/** Chooses and creates the linearization search for one object's operations. */
+export function searchFor(
+  model: RecordedModel,
+  init: unknown,
+  known: JudgedObject,
+): IncrementalSearch {
+  const fast = fastCheckFor(model, init, known);
+  if (fast) return fast;
   const object = collectionOf(model, init, known);
   if (object) {
     const machine = new CollectionMachine(object, known);
-    return new Search(machine, machine.tasks);
+    return new LinearizationSearch(machine, machine.tasks);
   }
   const register = registerOf(model, init, known);
-  if (madeOnce(register)) return uniqueValues(register);
+  if (hasUniqueValues(register)) return uniqueValues(register);
   const machine = new RegisterMachine(register);
-  return new Search(machine, machine.tasks);
+  return new LinearizationSearch(machine, machine.tasks);
 }
 
-/** Where unique values spare the general search; else null. */
-function swiftQuestFor(model: RecordedModel, init: unknown, known: JudgedObject): Quest | null {
+/** A fast check for histories with unique values, or null if the general search is needed. */
+function fastCheckFor(
+  model: RecordedModel,
+  init: unknown,
+  known: JudgedObject,
+): IncrementalSearch | null {
   if (model === 'queue') return uniqueQueue(init, known);
   if (model === 'set') return growingSet(init, known);
   if (model !== 'rw-register' && model !== 'multi-register') return null;
   const transactions = known.map((operation) => {
     const transaction = transactionOf({ ...operation, key: null });
     if (model === 'rw-register') return transaction;
-    // To Knossos a read of nil was not answered.
+    // In Knossos, a read of nil has no result.
     const steps = transaction.steps.filter(({ f, value }) => f !== 'r' || value !== null);
     return { ...transaction, steps };
   });
   const units = unitsOf(transactions, init);
   if (units === 'ambiguous') return null;
-  if (units === 'impossible') return new SwiftQuest(known.length, () => false);
+  if (units === 'impossible') return new DirectCheck(known.length, () => false);
   return new SerialOrder(units, true);
 }
 
-/** Null: it is a register. */
+/** The model's sequential specification, or null for register models. */
 function collectionOf(
   model: RecordedModel,
   init: unknown,
@@ -92,9 +108,9 @@ function collectionOf(
     case 'queue':
       return queue(init);
     case 'set':
-      return set(init);
+      return sequentialSet(init);
     case 'counter':
-      return counter(init);
+      return sequentialCounter(init);
     case 'bank':
       return bank(init, known);
     case 'multi-register':

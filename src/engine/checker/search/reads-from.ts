@@ -1,34 +1,34 @@
-/** Transactions on registers reduced to who read from whom: what a search for a serial order needs. */
+/** Reduces register transactions to their reads-from relation, the input of the serial order search. */
 import { firstUnder } from '../../history/recorded.ts';
-import { nameOf } from '../steps.ts';
-import type { Transaction } from '../steps.ts';
+import { valueKeyOf } from '../steps.ts';
+import type { RecordedTransaction } from '../steps.ts';
 
-/** What takes effect at one point of an order. */
-export interface Unit {
-  /** Between these it took effect: no later than the end of its first reader. */
+/** A transaction, or part of one, that takes effect at a single point of the order. */
+export interface SerialUnit {
+  /** Event indices between which the unit took effect. `end` is capped by its first reader's completion. */
   call: number;
   end: number;
-  /** The one that must come before it whatever they read, such as its process's previous one. */
-  after: Unit | null;
+  /** A unit that must precede this one regardless of reads, such as the same process's previous one. */
+  after: SerialUnit | null;
   /** `from` is null for the initial value. */
-  readonly reads: { readonly key: string; readonly from: Unit | null }[];
+  readonly reads: { readonly key: string; readonly from: SerialUnit | null }[];
   readonly writes: readonly string[];
 }
 
 /**
- * Those that took effect, each after its process's previous one. `ambiguous`: a value that was read has several
- * possible writers. `impossible`: one has none, or a transaction disagrees with itself.
+ * Builds units for the transactions that took effect, in session order. Returns `ambiguous` if a read has several
+ * possible writers, `impossible` if it has none or a transaction is internally inconsistent.
  */
 export function unitsOf(
-  transactions: readonly Transaction[],
+  transactions: readonly RecordedTransaction[],
   init: unknown,
-): readonly Unit[] | 'ambiguous' | 'impossible' {
+): readonly SerialUnit[] | 'ambiguous' | 'impossible' {
   const possible = transactions.filter(({ type }) => type !== 'fail');
-  const writers = new Map<string, Map<unknown, Unit[]>>();
-  const latest = new Map<number | string, Unit>();
-  const units = possible.map(({ process, type, steps, call, end }): Unit => {
+  const writers = new Map<string, Map<unknown, SerialUnit[]>>();
+  const latest = new Map<number | string, SerialUnit>();
+  const units = possible.map(({ process, type, steps, call, end }): SerialUnit => {
     const left = new Map<string, unknown>();
-    for (const { f, key, value } of steps) if (f === 'w') left.set(key, nameOf(value));
+    for (const { f, key, value } of steps) if (f === 'w') left.set(key, valueKeyOf(value));
     const unit = {
       call,
       end,
@@ -39,7 +39,7 @@ export function unitsOf(
     if (type === 'ok') latest.set(process, unit);
     for (const [key, name] of left) {
       let values = writers.get(key);
-      if (!values) writers.set(key, (values = new Map<unknown, Unit[]>()));
+      if (!values) writers.set(key, (values = new Map<unknown, SerialUnit[]>()));
       const same = values.get(name);
       if (same) same.push(unit);
       else values.set(name, [unit]);
@@ -51,13 +51,13 @@ export function unitsOf(
     const unit = units[at]!;
     const known = new Map<string, unknown>();
     for (const { f, key, value } of steps) {
-      const name = nameOf(value);
+      const name = valueKeyOf(value);
       if (f === 'r' && known.has(key) && known.get(key) !== name) return 'impossible';
       if (f === 'r' && !known.has(key)) {
-        const sources: (Unit | null)[] = (writers.get(key)?.get(name) ?? [])
+        const sources: (SerialUnit | null)[] = (writers.get(key)?.get(name) ?? [])
           .slice(0, 3)
           .filter((writer) => writer !== unit);
-        if (nameOf(firstUnder(init, key) ?? null) === name) sources.push(null);
+        if (valueKeyOf(firstUnder(init, key) ?? null) === name) sources.push(null);
         const [from] = sources;
         if (from === undefined) return 'impossible';
         if (sources.length > 1) return 'ambiguous';
@@ -67,24 +67,24 @@ export function unitsOf(
       known.set(key, name);
     }
   }
-  // What was neither answered nor read need not have happened.
+  // Drop transactions that were neither acknowledged nor read from; they need not have happened.
   return units.filter(({ end }) => end !== Infinity);
 }
 
 /**
- * Snapshot isolation as a question of serial order (Biswas & Enea, OOPSLA 2019): each transaction reads at
- * one point and writes at a later one, and in between holds a lock on every key that it writes.
+ * Reduces snapshot isolation to serializability (Biswas & Enea, OOPSLA 2019): each transaction splits into a read
+ * point and a later write point, and locks the keys it writes in between.
  */
-export function readsApartFromWrites(units: readonly Unit[]): readonly Unit[] {
+export function readsApartFromWrites(units: readonly SerialUnit[]): readonly SerialUnit[] {
   const [data, lock] = [(key: string) => `data ${key}`, (key: string) => `lock ${key}`];
   const commits = new Map(
-    units.map((unit): [Unit, Unit] => {
+    units.map((unit): [SerialUnit, SerialUnit] => {
       const { call, end, writes } = unit;
       return [unit, { call, end, after: null, reads: [], writes: writes.map(data) }];
     }),
   );
   return [...commits].flatMap(([{ call, reads, writes }, commit]) => {
-    const snapshot: Unit = {
+    const snapshot: SerialUnit = {
       call,
       end: call,
       after: null,

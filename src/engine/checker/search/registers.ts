@@ -1,34 +1,34 @@
-/**
- * Models whose state is one value that operations see, replace, or both: registers, compare-and-set,
- * and the mutex (`free` or `held`).
- */
+/** Models whose state is a single value: registers, compare-and-set and the mutex (`free` or `held`). */
 import type { RecordedModel, RecordedOperation } from '../../history/recorded.ts';
 import { IMPOSSIBLE, Numbering } from './machine.ts';
-import type { Machine, Task } from './machine.ts';
+import type { Machine, SearchTask } from './machine.ts';
 
-/** What an operation says of the value. Absent: nothing. Null is a value. */
-export interface Says {
-  /** The value was this. */
+/** What an operation implies about a register's value. An absent field implies nothing; null is a value. */
+export interface RegisterEffect {
+  /** The value that the operation observed. */
   readonly saw?: unknown;
-  /** The value was another one. */
+  /** A value that the register did not hold (from a failed CAS). */
   readonly missed?: unknown;
-  /** Afterwards it was this. */
+  /** The value that the operation wrote. */
   readonly made?: unknown;
 }
 
 export const FREE = 'free';
 const HELD = 'held';
 
-/** Null: it says nothing and left nothing behind. */
-export function saysOf(model: RecordedModel, operation: RecordedOperation): Says | null {
+/** Returns null if the operation neither observed nor wrote a value. */
+export function registerEffectOf(
+  model: RecordedModel,
+  operation: RecordedOperation,
+): RegisterEffect | null {
   const { f, type, asked, answered } = operation;
   if (type === 'fail') {
-    // Told "no", a strict compare-and-set knows what the value was not.
+    // A failed strict CAS shows that the register did not hold the expected value.
     return model === 'cas-strict' && f === 'cas' ? { missed: sawAndMade(asked).saw } : null;
   }
   switch (f) {
     case 'read':
-      // Jepsen's null is "not told", not "nothing there".
+      // In Jepsen, a read of null means "no result", not "empty register".
       if (type !== 'ok' || (model === 'cas-jepsen' && answered === null)) return null;
       return { saw: answered };
     case 'write':
@@ -46,14 +46,14 @@ export function saysOf(model: RecordedModel, operation: RecordedOperation): Says
   }
 }
 
-function sawAndMade(value: unknown): Says {
+function sawAndMade(value: unknown): RegisterEffect {
   if (!Array.isArray(value)) throw new Error(`${JSON.stringify(value)} is not a pair`);
   const [saw, made] = value as readonly unknown[];
   return { saw, made };
 }
 
-/** What one operation says, with its values numbered. */
-export interface Claim {
+/** An operation's effect on a register, with values replaced by numbers. */
+export interface RegisterClaim {
   readonly saw: number;
   readonly missed: number;
   readonly made: number;
@@ -61,12 +61,12 @@ export interface Claim {
   readonly end: number;
 }
 
-/** Where an operation says nothing. */
+/** Marks a field of a claim that the operation does not constrain. */
 export const NOTHING = -1;
 
 export interface Register {
   readonly initial: number;
-  readonly claims: readonly Claim[];
+  readonly claims: readonly RegisterClaim[];
 }
 
 export function registerOf(
@@ -75,40 +75,40 @@ export function registerOf(
   operations: readonly RecordedOperation[],
 ): Register {
   const values = new Numbering();
-  // Numbers as they are: most values are some, and as JSON the infinite ones are all null.
+  // Key numbers directly: most values are numbers, and JSON would turn infinities into null.
   const numberOf = (value: unknown): number =>
     values.of(typeof value === 'number' ? value : JSON.stringify(value));
   const initial = numberOf(model === 'mutex' ? FREE : init);
-  const claims: Claim[] = [];
+  const claims: RegisterClaim[] = [];
   for (const operation of operations) {
-    const says = saysOf(model, operation);
-    if (!says) continue;
+    const effect = registerEffectOf(model, operation);
+    if (!effect) continue;
     const { call, end } = operation;
-    const saw = 'saw' in says ? numberOf(says.saw) : NOTHING;
-    const missed = 'missed' in says ? numberOf(says.missed) : NOTHING;
-    const made = 'made' in says ? numberOf(says.made) : NOTHING;
+    const saw = 'saw' in effect ? numberOf(effect.saw) : NOTHING;
+    const missed = 'missed' in effect ? numberOf(effect.missed) : NOTHING;
+    const made = 'made' in effect ? numberOf(effect.made) : NOTHING;
     claims.push({ saw, missed, made, call, end });
   }
   return { initial, claims };
 }
 
-/** Stands for every value that nobody speaks of but who made it: they are all alike. */
+/** Stands for all values that are written but never observed, since they are interchangeable. */
 const OTHER = -2;
 
 export class RegisterMachine implements Machine {
   readonly initial: number;
   readonly effort = 0;
-  readonly tasks: readonly Task[];
-  private readonly actions: Omit<Claim, 'call' | 'end'>[] = [];
-  /** Per action what it wants; `~value`: any other value. */
+  readonly tasks: readonly SearchTask[];
+  private readonly actions: Omit<RegisterClaim, 'call' | 'end'>[] = [];
+  /** The value that each action requires; `~value` means any value but that one. */
   private readonly wanted: (readonly number[])[] = [];
 
   constructor({ initial, claims }: Register) {
     this.initial = initial;
-    const spokenOf = new Set(claims.flatMap(({ saw, missed }) => [saw, missed]));
+    const observed = new Set(claims.flatMap(({ saw, missed }) => [saw, missed]));
     const numbers = new Numbering();
     this.tasks = claims.map(({ saw, missed, made: value, call, end }) => {
-      const made = value === NOTHING || spokenOf.has(value) ? value : OTHER;
+      const made = value === NOTHING || observed.has(value) ? value : OTHER;
       const action = numbers.of(`${saw} ${missed} ${made}`);
       if (action === this.actions.length) {
         this.actions.push({ saw, missed, made });

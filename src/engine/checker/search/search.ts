@@ -1,88 +1,85 @@
 /**
- * Wing & Gong's search (1993) with Lowe's memory of configurations (2017), and what makes it fast here:
- *
- * - Operations of unknown outcome are not among those that must be placed. They are tried last, only
- *   where they change something, and a configuration that spent more of them than a known one, and is
- *   else the same, is no better.
- * - What only looks is placed as soon as its answer is right: waiting gains nothing.
- * - Of operations that did the same, the one that ended first is placed first.
- * - It looks ahead: who saw what is not so, and what nobody can still make so in time, ends a branch.
- * - Before the first end that is still to be passed everything is placed, and after it nothing can be,
- *   so a configuration is that end, what is open there, and the state.
+ * Wing & Gong's linearizability search (1993) with Lowe's memoization (2017). Optimisations:
+ * - Operations of unknown outcome are optional. They are tried last and only if they change the state; a
+ * configuration that differs from a known one only by using more of them is pruned.
+ * - Read-only operations are placed as soon as their result matches the state.
+ * - Of identical operations, the one that completed first is placed first.
+ * - A branch is pruned if an operation needs a state that no unplaced operation can produce in time.
+ * - A configuration is just the earliest unplaced completion, the operations open there, and the state.
  */
 import { Configurations } from './configurations.ts';
 import { IMPOSSIBLE } from './machine.ts';
-import type { Machine, Task } from './machine.ts';
-import type { Quest } from './quest.ts';
+import type { Machine, SearchTask } from './machine.ts';
+import type { IncrementalSearch } from './incremental-search.ts';
 
-/** Where the ring of entries begins and ends. */
+/** Sentinel of the circular list of entries. */
 const HEAD = 0;
-/** Entries among which the next look is sought. */
+/** Number of entries to scan ahead for the next read-only task. */
 const AHEAD = 100;
-/** Finding a configuration among known ones costs little, unless they are many and much alike. */
+/** Configuration comparisons that count as one step. They matter only when many configurations are alike. */
 const COMPARISONS_A_STEP = 30;
 
-/** Operations of unknown outcome that did the same, by call. They are spent in that order. */
-interface Spare {
+/** Identical operations of unknown outcome. They are placed in invocation order. */
+interface OptionalGroup {
   readonly action: number;
   readonly calls: number[];
   readonly expires: number;
 }
 
-/** A choice: what was placed and the state before it, and what else may be tried there. */
+/** A backtracking point: the number of placed tasks, the state, and the branches left to try. */
 interface Frame {
   readonly placed: number;
   readonly state: number;
   readonly branches: number[];
 }
 
-export class Search implements Quest {
+export class LinearizationSearch implements IncrementalSearch {
   reached = -1;
   limit = -1;
   private readonly machine: Machine;
-  /** What must be placed, by call. */
-  private readonly due: readonly Task[];
-  private readonly spares: readonly Spare[];
-  /** How many of each spare are placed. */
+  /** Tasks that must be placed, in invocation order. */
+  private readonly required: readonly SearchTask[];
+  private readonly optional: readonly OptionalGroup[];
+  /** Number of placed operations from each optional group. */
   private readonly spent: number[];
-  /** The ring, in the order of events: per entry its neighbours and its task, i its call, ~i its end. */
+  /** Circular doubly linked list of events. `taskAt` is i for task i's call and ~i for its completion. */
   private readonly next: Int32Array;
   private readonly previous: Int32Array;
   private readonly taskAt: Int32Array;
-  /** Per task its entries. */
+  /** The list entries of each task's call and completion. */
   private readonly callOf: Int32Array;
   private readonly endOf: Int32Array;
   private readonly known = new Configurations();
-  /** Placed tasks in their order; ~i is one of spare i. */
+  /** Placed tasks in order; ~i stands for an operation from optional group i. */
   private readonly placed: number[] = [];
   private readonly frames: Frame[] = [];
   private state: number;
-  /** The first end to be passed, the state, and every task that is open there. */
+  /** The current configuration: the task that completes next, the state, then all open tasks. */
   private readonly here: number[] = [];
-  /** The state before the task placed last, if that was a spare and nothing has needed it yet. */
+  /** State before the last placed task if that was optional and nothing needs it yet; otherwise IMPOSSIBLE. */
   private without = IMPOSSIBLE;
   private arrived = true;
-  private looked = 0;
+  private explored = 0;
 
-  /** `tasks` in the order of their calls. */
-  constructor(machine: Machine, tasks: readonly Task[]) {
+  /** `tasks` must be in invocation order. */
+  constructor(machine: Machine, tasks: readonly SearchTask[]) {
     this.machine = machine;
     this.state = machine.initial;
-    this.due = tasks.filter(({ end }) => end !== Infinity);
-    this.spares = sparesOf(tasks.filter(({ end }) => end === Infinity));
-    this.spent = this.spares.map(() => 0);
-    const size = 2 * this.due.length + 1;
+    this.required = tasks.filter(({ end }) => end !== Infinity);
+    this.optional = optionalGroupsOf(tasks.filter(({ end }) => end === Infinity));
+    this.spent = this.optional.map(() => 0);
+    const size = 2 * this.required.length + 1;
     this.next = new Int32Array(size);
     this.previous = new Int32Array(size);
     this.taskAt = new Int32Array(size);
-    this.callOf = new Int32Array(this.due.length);
-    this.endOf = new Int32Array(this.due.length);
+    this.callOf = new Int32Array(this.required.length);
+    this.endOf = new Int32Array(this.required.length);
     this.link();
   }
 
   get steps(): number {
-    const { looked, known, machine } = this;
-    return looked + Math.floor(known.compared / COMPARISONS_A_STEP) + machine.effort;
+    const { explored, known, machine } = this;
+    return explored + Math.floor(known.compared / COMPARISONS_A_STEP) + machine.effort;
   }
 
   run(steps: number): boolean | null {
@@ -90,7 +87,7 @@ export class Search implements Quest {
     for (;;) {
       if (this.arrived) {
         if (this.steps >= until) return null;
-        this.looked++;
+        this.explored++;
         this.settle();
         if (this.next[HEAD] === HEAD) return true;
         this.arrived = false;
@@ -99,13 +96,13 @@ export class Search implements Quest {
       }
       const frame = this.frames.at(-1);
       if (!frame) return false;
-      while (this.placed.length > frame.placed) this.takeBack();
+      while (this.placed.length > frame.placed) this.backtrack();
       const branch = frame.branches.pop();
       if (branch === undefined) {
         this.frames.pop();
         continue;
       }
-      const { action } = branch < 0 ? this.spares[~branch]! : this.due[branch]!;
+      const { action } = branch < 0 ? this.optional[~branch]! : this.required[branch]!;
       this.state = this.machine.step(frame.state, action);
       this.without = branch < 0 ? frame.state : IMPOSSIBLE;
       this.place(branch);
@@ -113,14 +110,14 @@ export class Search implements Quest {
     }
   }
 
-  /** Places what only looks and saw what is so, and notes where that leads. */
+  /** Places all read-only tasks that match the state, then records the resulting configuration. */
   private settle(): void {
-    const { here, next, taskAt, due, machine, state } = this;
+    const { here, next, taskAt, required, machine, state } = this;
     here.length = 2;
     let entry = next[HEAD]!;
     while (entry !== HEAD && taskAt[entry]! >= 0) {
       const task = taskAt[entry]!;
-      const { action } = due[task]!;
+      const { action } = required[task]!;
       if (machine.looks(action) && machine.step(state, action) !== IMPOSSIBLE) {
         const before = this.previous[entry]!;
         this.place(task);
@@ -134,83 +131,83 @@ export class Search implements Quest {
     if (entry === HEAD) return;
     here[0] = ~taskAt[entry]!;
     here[1] = state;
-    this.reached = Math.max(this.reached, due[here[0]]!.end);
+    this.reached = Math.max(this.reached, required[here[0]]!.end);
     this.limit = Math.max(this.limit, this.reached);
   }
 
-  /** What may come next, the best last: what ends first, and only then what may never have happened. */
+  /** Candidates for the next placement, best last: earliest completion is best, optional operations worst. */
   private branches(): number[] {
-    const { here, due, machine, state } = this;
+    const { here, required, machine, state } = this;
     const branches: number[] = [];
     for (let i = 2; i < here.length; i++) {
       const task = here[i]!;
-      const { action, end } = due[task]!;
+      const { action, end } = required[task]!;
       if (machine.step(state, action) === IMPOSSIBLE) {
-        if (this.isLost(task)) return [];
+        if (this.isUnsatisfiable(task)) return [];
         continue;
       }
       if (this.neededNothing(action)) continue;
-      const twin = branches.findIndex((other) => due[other]!.action === action);
+      const twin = branches.findIndex((other) => required[other]!.action === action);
       if (twin === -1) branches.push(task);
-      else if (end < due[branches[twin]!]!.end) branches[twin] = task;
+      else if (end < required[branches[twin]!]!.end) branches[twin] = task;
     }
-    const looksNext = this.nextLook(here[0]!);
-    if (looksNext !== null && this.isLost(looksNext)) return [];
-    branches.sort((a, b) => due[b]!.end - due[a]!.end);
-    return [...this.gambles(branches, due[here[0]!]!.end), ...branches];
+    const upcomingRead = this.nextRead(here[0]!);
+    if (upcomingRead !== null && this.isUnsatisfiable(upcomingRead)) return [];
+    branches.sort((a, b) => required[b]!.end - required[a]!.end);
+    return [...this.optionalBranches(branches, required[here[0]!]!.end), ...branches];
   }
 
-  /** Spares that were called before a position, change something, and have no twin that is due. */
-  private gambles(branches: readonly number[], before: number): number[] {
-    const { machine, state, due } = this;
-    const gambles: number[] = [];
-    this.spares.forEach(({ action, calls, expires }, i) => {
+  /** Optional operations invoked before `before` that change the state and have no required equivalent. */
+  private optionalBranches(branches: readonly number[], before: number): number[] {
+    const { machine, state, required } = this;
+    const candidates: number[] = [];
+    this.optional.forEach(({ action, calls, expires }, i) => {
       const call = calls[this.spent[i]!];
       if (call === undefined || call > before || expires < before) return;
       const after = machine.step(state, action);
       if (after === IMPOSSIBLE || after === state || this.neededNothing(action)) return;
-      if (!branches.some((task) => due[task]!.action === action)) gambles.push(~i);
+      if (!branches.some((task) => required[task]!.action === action)) candidates.push(~i);
     });
-    return gambles;
+    return candidates;
   }
 
-  /** Whether an action leads to the same without the spare before it. */
+  /** True if `action` gives the same state without the optional operation that was just placed. */
   private neededNothing(action: number): boolean {
     if (this.without === IMPOSSIBLE) return false;
     return this.machine.step(this.without, action) === this.machine.step(this.state, action);
   }
 
-  /** The first task called after a task's end, and not long after, that only looks. */
-  private nextLook(task: number): number | null {
+  /** The first read-only task invoked within `AHEAD` entries after `task` completes, or null. */
+  private nextRead(task: number): number | null {
     let entry = this.endOf[task]!;
     for (let seen = 0; seen < AHEAD && entry !== HEAD; seen++) {
       const other = this.taskAt[entry]!;
-      if (other >= 0 && this.machine.looks(this.due[other]!.action)) return other;
+      if (other >= 0 && this.machine.looks(this.required[other]!.action)) return other;
       entry = this.next[entry]!;
     }
     return null;
   }
 
-  /** Whether a task wants what is not so and what nothing can still give before its end. */
-  private isLost(task: number): boolean {
+  /** True if `task` needs a state that no unplaced operation can produce before `task` completes. */
+  private isUnsatisfiable(task: number): boolean {
     const { machine, state } = this;
-    const { action, end } = this.due[task]!;
+    const { action, end } = this.required[task]!;
     if (machine.step(state, action) !== IMPOSSIBLE) return false;
     if (machine.wants(state, action).every((want) => this.isGiven(want, task))) return false;
     this.limit = Math.max(this.limit, end);
     return true;
   }
 
-  /** Whether something that is still to be placed can give a task what it wants. */
+  /** True if an unplaced operation can supply `want` before `task` completes. */
   private isGiven(want: number, task: number): boolean {
-    const { machine, due, next, taskAt } = this;
+    const { machine, required, next, taskAt } = this;
     const last = this.endOf[task]!;
     for (let entry = next[HEAD]!; entry !== last; entry = next[entry]!) {
       const other = taskAt[entry]!;
-      if (other >= 0 && other !== task && machine.gives(due[other]!.action, want)) return true;
+      if (other >= 0 && other !== task && machine.gives(required[other]!.action, want)) return true;
     }
-    const { end } = due[task]!;
-    return this.spares.some(
+    const { end } = required[task]!;
+    return this.optional.some(
       ({ action, calls }, i) => calls[this.spent[i]!]! < end && machine.gives(action, want),
     );
   }
@@ -225,7 +222,7 @@ export class Search implements Quest {
     this.unlink(this.endOf[task]!);
   }
 
-  private takeBack(): void {
+  private backtrack(): void {
     const task = this.placed.pop()!;
     if (task < 0) {
       this.spent[~task]!--;
@@ -248,12 +245,14 @@ export class Search implements Quest {
   }
 
   private link(): void {
-    const { due } = this;
-    const ends = due.map((_, task) => task).sort((a, b) => due[a]!.end - due[b]!.end);
+    const { required } = this;
+    const ends = required
+      .map((_, task) => task)
+      .sort((a, b) => required[a]!.end - required[b]!.end);
     let call = 0;
     let end = 0;
     for (let entry = 1; entry < this.next.length; entry++) {
-      const calls = call < due.length && due[call]!.call < due[ends[end]!]!.end;
+      const calls = call < required.length && required[call]!.call < required[ends[end]!]!.end;
       const task = calls ? call++ : ends[end++]!;
       (calls ? this.callOf : this.endOf)[task] = entry;
       this.taskAt[entry] = calls ? task : ~task;
@@ -263,11 +262,11 @@ export class Search implements Quest {
   }
 }
 
-function sparesOf(tasks: readonly Task[]): Spare[] {
-  const byAction = new Map<number, Spare>();
+function optionalGroupsOf(tasks: readonly SearchTask[]): OptionalGroup[] {
+  const byAction = new Map<number, OptionalGroup>();
   for (const { action, call, expires = Infinity } of tasks) {
-    const spare = byAction.get(action);
-    if (spare) spare.calls.push(call);
+    const group = byAction.get(action);
+    if (group) group.calls.push(call);
     else byAction.set(action, { action, calls: [call], expires });
   }
   return [...byAction.values()];

@@ -1,18 +1,18 @@
 /**
- * Whether transactions on registers have a serial order, where each value read names its writer. What has
- * been placed then determines the state (Biswas & Enea, OOPSLA 2019): a transaction may come next once the
- * writers of what it read are placed, and everybody else who read what it overwrites. The only choice is
- * the order of writes to one register. Where choices lead to a deadlock, that combination is remembered and
- * the latest of them is taken back (as in a SAT solver), so independent choices do not multiply.
+ * Searches for a serial order of register transactions in which every read identifies its writer. The set of
+ * placed transactions then determines the state (Biswas & Enea, OOPSLA 2019): a transaction can go next once the
+ * writers it read from, and all other readers of what it overwrites, are placed. The only choice is the write
+ * order per register. On a deadlock the search learns the conflicting choices and backjumps, like a SAT solver, so
+ * independent choices do not multiply.
  */
-import type { Unit } from './reads-from.ts';
-import type { Quest } from './quest.ts';
+import type { SerialUnit } from './reads-from.ts';
+import type { IncrementalSearch } from './incremental-search.ts';
 
 const NOBODY = -1;
-/** Looking at so many transactions costs as much as placing one. */
+/** Inspecting this many transactions costs as much as placing one. */
 const LOOKS_A_STEP = 10;
 
-/** Transactions in ascending order, of which the first unplaced one is found without a scan. */
+/** An ascending list of transactions, with a cursor to find the first unplaced one quickly. */
 class Waiting {
   readonly members: number[] = [];
   private from = 0;
@@ -26,13 +26,13 @@ class Waiting {
     return NOBODY;
   }
 
-  takeBack(member: number): void {
+  backtrack(member: number): void {
     while (this.from > 0 && this.members[this.from - 1]! >= member) this.from--;
   }
 }
 
 interface Register {
-  /** The versions placed so far, the initial one first. */
+  /** The versions placed so far, starting with the initial one. */
   readonly versions: Version[];
   readonly writers: Waiting;
 }
@@ -41,14 +41,14 @@ interface Version {
   readonly register: Register;
   readonly writer: number;
   readonly readers: Waiting;
-  /** When its last reader began. */
+  /** Invocation index of the version's last reader. */
   lastRead: number;
 }
 
-/** That one writer of a register comes before another. */
+/** A decision that one writer of a register precedes another. */
 type Choice = readonly [first: number, second: number];
 
-/** One of `on` must come first, in every order that makes these choices. */
+/** Constraint: in any order that makes the choices in `because`, one of `on` must be placed first. */
 interface Wait {
   readonly on: readonly number[];
   readonly because: readonly Choice[];
@@ -60,16 +60,16 @@ interface Node {
   readonly after: number;
   readonly reads: Version[];
   readonly writes: Version[];
-  /** From the deadlocks that placing it has led to. */
+  /** Constraints learned from the deadlocks that placing this transaction led to. */
   readonly learned: Wait[];
 }
 
 const always = (on: number): Wait => ({ on: [on], because: [] });
 
-export class SerialOrder implements Quest {
+export class SerialOrder implements IncrementalSearch {
   reached = -1;
   readonly limit = Infinity;
-  /** In the order of their ends. */
+  /** Sorted by completion. */
   private readonly nodes: readonly Node[];
   private readonly isTimed: boolean;
   private readonly placed: Uint8Array;
@@ -78,8 +78,8 @@ export class SerialOrder implements Quest {
   private next = 0;
   private looks = 0;
 
-  /** `isTimed`: what ended before another began must come first. */
-  constructor(units: readonly Unit[], isTimed: boolean) {
+  /** If `isTimed`, the order must also respect real time. */
+  constructor(units: readonly SerialUnit[], isTimed: boolean) {
     this.nodes = nodesOf(units);
     this.isTimed = isTimed;
     this.placed = new Uint8Array(units.length);
@@ -95,7 +95,7 @@ export class SerialOrder implements Quest {
       if (this.steps >= until) return null;
       this.reached = Math.max(this.reached, this.nodes[this.next]!.end);
       let found = this.readyFrom(this.next, true);
-      // Where real time does not count, it is still the best guess.
+      // Real-time order is tried first as a heuristic; if it is not required, retry without it.
       if (typeof found !== 'number' && !this.isTimed) found = this.readyFrom(this.next, false);
       if (typeof found === 'number') this.place(found);
       else if (!this.learn(found)) return false;
@@ -103,7 +103,7 @@ export class SerialOrder implements Quest {
     return true;
   }
 
-  /** Follows what each waits for to one that can be placed; else they wait for each other. */
+  /** Follows wait edges from `start` to a placeable transaction. Returns the waits if they deadlock. */
   private readyFrom(start: number, isTimed: boolean): number | ReadonlyMap<number, Wait> {
     const waits = new Map<number, Wait>();
     const open = [start];
@@ -125,7 +125,7 @@ export class SerialOrder implements Quest {
     for (const { writer } of reads) if (placed[writer] === 0) return always(writer);
     if (isTimed && nodes[this.next]!.end < call) return always(this.next);
     for (const { register, lastRead } of isTimed ? writes : []) {
-      // A write that ended before this version's last reader began cannot come between the two.
+      // A write that completed before this version's last reader began cannot lie between the two.
       const writer = register.writers.first(placed, at);
       if (writer !== NOBODY && nodes[writer]!.end < lastRead) return always(writer);
     }
@@ -141,9 +141,9 @@ export class SerialOrder implements Quest {
     return learned.find(holds) ?? null;
   }
 
-  /** Takes back the latest choice that a deadlock rests on; false: it rests on none. */
+  /** Learns from a deadlock and backjumps to its latest choice. Returns false if no choice is involved. */
   private learn(waits: ReadonlyMap<number, Wait>): boolean {
-    // Those that only wait for the deadlock are no part of it.
+    // Exclude transactions that only wait on the deadlock without being part of it.
     const stuck = new Set([...waits.keys()].slice(-1));
     const choices = new Map<number, Choice>();
     for (const at of stuck) {
@@ -155,8 +155,8 @@ export class SerialOrder implements Quest {
     if (choices.size === 0) return false;
     const all = [...choices.values()];
     const firsts = new Set(all.map(([first]) => first));
-    let latest = this.takeBack();
-    while (!firsts.has(latest)) latest = this.takeBack();
+    let latest = this.backtrack();
+    while (!firsts.has(latest)) latest = this.backtrack();
     this.nodes[latest]!.learned.push({
       on: all.filter(([first]) => first === latest).map(([, second]) => second),
       because: all.filter(([first]) => first !== latest),
@@ -172,24 +172,24 @@ export class SerialOrder implements Quest {
     while (this.placed[this.next] === 1) this.next++;
   }
 
-  private takeBack(): number {
+  private backtrack(): number {
     const at = this.order.pop()!;
     const { reads, writes } = this.nodes[at]!;
     this.placed[at] = 0;
     this.next = Math.min(this.next, at);
-    for (const { readers } of reads) readers.takeBack(at);
+    for (const { readers } of reads) readers.backtrack(at);
     for (const { register } of writes) {
       register.versions.pop();
-      register.writers.takeBack(at);
+      register.writers.backtrack(at);
     }
     return at;
   }
 }
 
-function nodesOf(units: readonly Unit[]): readonly Node[] {
+function nodesOf(units: readonly SerialUnit[]): readonly Node[] {
   const sorted = units.toSorted((a, b) => a.end - b.end);
   const places = new Map(sorted.map((unit, at) => [unit, at]));
-  const placeOf = (unit: Unit | null): number => (unit ? places.get(unit)! : NOBODY);
+  const placeOf = (unit: SerialUnit | null): number => (unit ? places.get(unit)! : NOBODY);
   const registers = new Map<string, Register>();
   const version = (register: Register, writer: number): Version => {
     return { register, writer, readers: new Waiting(), lastRead: -Infinity };

@@ -1,50 +1,50 @@
 /**
- * Who may have seen whom. An operation taken out of a history takes along whoever could have its answer
- * from it, or the rest would contradict itself for want of it. A part that is whole in this sense and
- * has no order proves that the whole has none: an order of the whole would order the part, too.
+ * Computes which operations each result may depend on. Shrinking must remove an operation together with its
+ * possible readers, or the rest would fail only because the writer is missing. If a subset closed in this sense is
+ * not linearizable, neither is the whole history.
  */
 import type { RecordedModel, RecordedOperation } from '../../history/recorded.ts';
 import { firstUnder } from '../../history/recorded.ts';
-import { FREE, saysOf } from './registers.ts';
-import type { Says } from './registers.ts';
+import { FREE, registerEffectOf } from './registers.ts';
+import type { RegisterEffect } from './registers.ts';
 
 type Operations = readonly RecordedOperation[];
-/** Per operation, by position, the positions of others. */
+/** For each operation, the indices of the operations it may depend on. */
 export type Links = readonly (readonly number[])[];
 
-/** What an operation saw of one value and made of it: a register's, or one key's of a transaction. */
-export interface Access extends Says {
+/** An operation's read or write of one register, or of one key in a transaction. */
+export interface KeyAccess extends RegisterEffect {
   readonly key: string;
 }
 
-/** Beyond these they are not compared: each with each, and answers that tell of several others slowly. */
+/** Size limits for the pairwise comparison: for register models, and for the slower collection models. */
 const MOST = 30_000;
 const MOST_SLOWLY = 3000;
 
-/** Null where there are too many to tell. The last completion of all may be a refusal: it is heard. */
+/** The possible sources of each operation's result. Returns null if there are too many operations. */
 export function sourcesOf(model: RecordedModel, known: Operations): Links | null {
   if (known.length > MOST) return null;
   const last = Math.max(...known.map(({ end }) => end).filter((end) => end < Infinity));
-  // What was refused only now may have been seen before.
-  const heard = known.map((operation): RecordedOperation => {
+  // If the last completion is a failure, treat its outcome as unknown: its effect may have been seen earlier.
+  const adjusted = known.map((operation): RecordedOperation => {
     const refused = operation.type === 'fail' && operation.end === last;
     return refused ? { ...operation, type: 'info' } : operation;
   });
-  const accesses = heard.map((operation) => accessesOf(model, operation));
+  const accesses = adjusted.map((operation) => accessesOf(model, operation));
   if (accesses.every((each) => each !== null)) return sourcesOfValues(known, accesses);
   if (known.length > MOST_SLOWLY) return null;
-  return heard.map((reader) =>
-    heard.flatMap((other, at) =>
-      other !== reader && other.type !== 'fail' && restsOn(reader, other) ? [at] : [],
+  return adjusted.map((reader) =>
+    adjusted.flatMap((other, at) =>
+      other !== reader && other.type !== 'fail' && mayDependOn(reader, other) ? [at] : [],
     ),
   );
 }
 
-/** Null: the state is more than values that are replaced. */
+/** An operation's reads and writes. Returns null for models that are not made of registers. */
 export function accessesOf(
   model: RecordedModel,
   operation: RecordedOperation,
-): readonly Access[] | null {
+): readonly KeyAccess[] | null {
   switch (model) {
     case 'register':
     case 'update-register':
@@ -52,8 +52,8 @@ export function accessesOf(
     case 'cas-jepsen':
     case 'cas-strict':
     case 'mutex': {
-      const says = saysOf(model, operation);
-      return says ? [{ key: '', ...says }] : [];
+      const effect = registerEffectOf(model, operation);
+      return effect ? [{ key: '', ...effect }] : [];
     }
     case 'multi-register':
     case 'rw-register':
@@ -78,38 +78,38 @@ export function accessesOf(
 function accessesOfTransaction(
   { type, asked, answered }: RecordedOperation,
   isNilSeen: boolean,
-): readonly Access[] {
+): readonly KeyAccess[] {
   const steps = (type === 'ok' ? answered : asked) as readonly (readonly unknown[])[];
-  return steps.flatMap(([f, name, value]): Access[] => {
+  return steps.flatMap(([f, name, value]): KeyAccess[] => {
     const key = String(name);
     if (f === 'write' || f === 'w') return [{ key, made: value }];
     return type === 'ok' && (isNilSeen || value !== null) ? [{ key, saw: value }] : [];
   });
 }
 
-/** What an object of such a model held under a key before the first event. */
+/** The initial value of `key` in the given model. */
 export function initialUnder(model: RecordedModel, init: unknown, key: string): unknown {
   if (model === 'mutex') return FREE;
   return model === 'multi-register' || model === 'rw-register' ? firstUnder(init, key) : init;
 }
 
-export const isSame = (a: unknown, b: unknown): boolean =>
+export const isSameRecordedValue = (a: unknown, b: unknown): boolean =>
   a === b || JSON.stringify(a) === JSON.stringify(b);
 
-/** A value that an operation made. */
-export interface Making {
+/** A write of one value by the operation at index `at`. */
+export interface ValueWrite {
   readonly at: number;
   readonly key: string;
   readonly value: unknown;
   readonly call: number;
-  /** Infinity where it may not have happened, or not yet. */
+  /** Infinity if the write is pending or its outcome is unknown. */
   readonly end: number;
 }
 
-export function makingsOf(
+export function valueWritesOf(
   known: Operations,
-  accesses: readonly (readonly Access[])[],
-): readonly Making[] {
+  accesses: readonly (readonly KeyAccess[])[],
+): readonly ValueWrite[] {
   return accesses.flatMap((each, at) => {
     const { call, type, end } = known[at]!;
     return each
@@ -120,59 +120,68 @@ export function makingsOf(
   });
 }
 
-/** Those that an operation may have seen: made before it ended, and not surely replaced before it began. */
-export function seeable(
-  makings: readonly Making[],
+/**
+ * Writes that an operation may have seen: invoked before it completed, and not certainly overwritten before it
+ * began.
+ */
+export function visibleWrites(
+  writes: readonly ValueWrite[],
   { call, end }: Pick<RecordedOperation, 'call' | 'end'>,
-): readonly Making[] {
+): readonly ValueWrite[] {
   let replaced = -Infinity;
-  for (const made of makings) if (made.end < call) replaced = Math.max(replaced, made.call);
-  return makings.filter((made) => made.call < end && made.end >= replaced);
+  for (const made of writes) if (made.end < call) replaced = Math.max(replaced, made.call);
+  return writes.filter((made) => made.call < end && made.end >= replaced);
 }
 
-function sourcesOfValues(known: Operations, accesses: readonly (readonly Access[])[]): Links {
-  const makings = new Map<string, Making[]>();
-  for (const making of makingsOf(known, accesses)) {
-    const ofKey = makings.get(making.key);
-    if (ofKey) ofKey.push(making);
-    else makings.set(making.key, [making]);
+function sourcesOfValues(known: Operations, accesses: readonly (readonly KeyAccess[])[]): Links {
+  const writes = new Map<string, ValueWrite[]>();
+  for (const write of valueWritesOf(known, accesses)) {
+    const ofKey = writes.get(write.key);
+    if (ofKey) ofKey.push(write);
+    else writes.set(write.key, [write]);
   }
   return accesses.map((each, reader) =>
     each.flatMap((access) => {
       const sees = 'saw' in access;
       if (!sees && !('missed' in access)) return [];
       const value = sees ? access.saw : access.missed;
-      const fits = (made: Making): boolean =>
-        made.at !== reader && isSame(made.value, value) === sees;
-      const ofKey = makings.get(access.key) ?? [];
-      const sources = seeable(ofKey, known[reader]!).filter(fits);
+      const fits = (made: ValueWrite): boolean =>
+        made.at !== reader && isSameRecordedValue(made.value, value) === sees;
+      const ofKey = writes.get(access.key) ?? [];
+      const sources = visibleWrites(ofKey, known[reader]!).filter(fits);
       if (sources.length > 0 || !sees) return sources.map(({ at }) => at);
-      // What was surely replaced by then is no source, but it tells where the value was from.
+      // No valid source exists, so keep the overwritten write that shows where the value came from.
       const old = ofKey.findLast((made) => made.call < known[reader]!.end && fits(made));
       return old ? [old.at] : [];
     }),
   );
 }
 
-/** Whether an answer may be what it is because of another operation. */
-function restsOn(reader: RecordedOperation, other: RecordedOperation): boolean {
+/** True if `reader`'s result may depend on `other`. */
+function mayDependOn(reader: RecordedOperation, other: RecordedOperation): boolean {
   const { f, type, asked, answered, end } = reader;
   if (other.call > end) return false;
   switch (f) {
     case 'get':
       return other.f !== 'get' && type === 'ok' && String(answered).includes(String(other.asked));
-    // What was taken out of a queue was put in; what is no longer in it was taken out.
+    // A dequeue depends on its item's enqueue, and an enqueue on the dequeues that may have removed its item.
     case 'dequeue':
-      return other.f === 'enqueue' && type === 'ok' && isSame(answered, other.asked);
+      return other.f === 'enqueue' && type === 'ok' && isSameRecordedValue(answered, other.asked);
     case 'enqueue':
-      return other.f === 'dequeue' && (other.type !== 'ok' || isSame(other.answered, asked));
+      return (
+        other.f === 'dequeue' && (other.type !== 'ok' || isSameRecordedValue(other.answered, asked))
+      );
     case 'read': {
       if (type !== 'ok' || other.f === 'read') return false;
       if (!Array.isArray(answered)) return true;
-      return (other.f === 'add') === answered.some((member) => isSame(member, other.asked));
+      return (
+        (other.f === 'add') === answered.some((member) => isSameRecordedValue(member, other.asked))
+      );
     }
     case 'transfer':
-      return other.f === 'transfer' && isSame(partner(other, 'to'), partner(reader, 'from'));
+      return (
+        other.f === 'transfer' && isSameRecordedValue(partner(other, 'to'), partner(reader, 'from'))
+      );
     default:
       return false;
   }

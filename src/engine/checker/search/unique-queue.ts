@@ -1,20 +1,16 @@
 /**
- * Whether some order explains a queue into which nothing was put twice, in little more than the time it
- * takes to sort: the search would try every order of what was put in at once. There is an order unless
- * (Henzinger, Sezgin & Vafeiadis, CONCUR 2013)
- *
- *   what was taken had not been put in, or was taken twice,
- *   of two elements the one that was surely put in later was surely taken earlier,
- *   or somebody found it empty while there was surely something in it.
- *
- * A taking of unknown outcome may have removed any element that nobody else is known to have: the more
- * urgent one first.
+ * Checks linearizability of a queue with unique values in about sorting time; the general search would try every
+ * order of concurrent enqueues. The history is linearizable unless (Henzinger, Sezgin & Vafeiadis, CONCUR 2013):
+ * - an item was dequeued twice or never enqueued,
+ * - two items were certainly dequeued in the opposite order of their enqueues, or
+ * - a dequeue found the queue empty while it certainly held an item.
+ * A dequeue of unknown outcome may have removed any unclaimed item, earliest deadline first.
  */
 import type { RecordedOperation } from '../../history/recorded.ts';
-import { SwiftQuest } from './quest.ts';
-import type { Quest } from './quest.ts';
+import { DirectCheck } from './incremental-search.ts';
+import type { IncrementalSearch } from './incremental-search.ts';
 
-/** Between which events something took effect. */
+/** The event indices between which an operation took effect. */
 interface Span {
   readonly call: number;
   readonly end: number;
@@ -22,19 +18,22 @@ interface Span {
 
 interface Element {
   readonly put: Span;
-  /** Null: nobody is known to have taken it. */
+  /** The dequeue that returned this element; null if none is known. */
   taken: Span | null;
 }
 
 interface Queue {
   readonly elements: readonly Element[];
-  /** Those who found nothing, and the calls of those who never said what they found, in order. */
+  /** Dequeues that found the queue empty, and the invocation indices of those with unknown outcome, in order. */
   readonly empty: readonly Span[];
   readonly open: readonly number[];
 }
 
-/** Null: something was put in twice. */
-export function uniqueQueue(init: unknown, known: readonly RecordedOperation[]): Quest | null {
+/** Returns null if a value was enqueued twice, which needs the general search. */
+export function uniqueQueue(
+  init: unknown,
+  known: readonly RecordedOperation[],
+): IncrementalSearch | null {
   const elements = new Map<string, Element>();
   const putIn = (value: unknown, put: Span): boolean => {
     const name = JSON.stringify(value);
@@ -49,21 +48,21 @@ export function uniqueQueue(init: unknown, known: readonly RecordedOperation[]):
     first.every((value, at) => putIn(value, before(at))) &&
     happened.every((each) => each.f !== 'enqueue' || putIn(each.asked, each));
   if (!once || elements.has('null')) return null;
-  return new SwiftQuest(known.length, () => {
+  return new DirectCheck(known.length, () => {
     const queue = queueOf(elements, happened);
     return queue !== null && hasOrder(queue);
   });
 }
 
-/** Null: somebody took what was not there to be taken. */
+/** Matches dequeues to elements. Returns null if a dequeue returned an element that was not available. */
 function queueOf(
   elements: ReadonlyMap<string, Element>,
   happened: readonly RecordedOperation[],
 ): Queue | null {
   for (const element of elements.values()) element.taken = null;
-  const takings = happened.filter(({ f }) => f === 'dequeue');
-  const told = takings.filter(({ type }) => type === 'ok');
-  for (const taken of told) {
+  const dequeues = happened.filter(({ f }) => f === 'dequeue');
+  const succeeded = dequeues.filter(({ type }) => type === 'ok');
+  for (const taken of succeeded) {
     if (taken.answered === null) continue;
     const element = elements.get(JSON.stringify(taken.answered));
     if (!element || element.taken || element.put.call > taken.end) return null;
@@ -71,18 +70,21 @@ function queueOf(
   }
   return {
     elements: [...elements.values()],
-    empty: told.filter(({ answered }) => answered === null),
-    open: takings.filter(({ type }) => type === 'info').map(({ call }) => call),
+    empty: succeeded.filter(({ answered }) => answered === null),
+    open: dequeues.filter(({ type }) => type === 'info').map(({ call }) => call),
   };
 }
 
 function hasOrder({ elements, empty, open }: Queue): boolean {
-  const due = dues(elements);
+  const due = deadlines(elements);
   if (elements.some(({ taken }, at) => taken && due[at]! < taken.call)) return false;
   const left = elements.flatMap(({ put, taken }, at) =>
     taken ? [] : [{ since: put.end, due: due[at]! }],
   );
-  /** Whether those that nobody is known to have taken can all be gone in time: also when it was empty. */
+  /**
+   * True if dequeues of unknown outcome can remove all unclaimed elements in time, given an empty queue at
+   * `emptyAt`.
+   */
   const canGo = (emptyAt: number): boolean => {
     const gone = left
       .map(({ since, due: by }) => (since < emptyAt ? Math.min(by, emptyAt) : by))
@@ -92,7 +94,7 @@ function hasOrder({ elements, empty, open }: Queue): boolean {
   if (!canGo(-Infinity)) return false;
   const full = fullTimes(elements);
   return empty.every(({ call, end }) =>
-    // Later is better only where one more may have taken something.
+    // A later point helps only after another dequeue of unknown outcome has begun.
     [call, ...open.filter((other) => other > call && other < end)].some((at) => {
       const over = full.find((time) => time.call <= at && at < time.end)?.end ?? at;
       return over < end && canGo(over + 0.5);
@@ -100,8 +102,8 @@ function hasOrder({ elements, empty, open }: Queue): boolean {
   );
 }
 
-/** By element: when the first that was surely put in after it had surely been taken. */
-function dues(elements: readonly Element[]): readonly number[] {
+/** Each element's deadline: the earliest completed dequeue of an element certainly enqueued after it. */
+function deadlines(elements: readonly Element[]): readonly number[] {
   const due = elements.map(() => Infinity);
   const late = [...elements.keys()].sort((a, b) => elements[b]!.put.end - elements[a]!.put.end);
   const later = elements.toSorted((a, b) => b.put.call - a.put.call);
@@ -116,12 +118,12 @@ function dues(elements: readonly Element[]): readonly number[] {
   return due;
 }
 
-/** When there was surely something in it that somebody is known to have taken. */
+/** Intervals in which the queue certainly held an element that was later dequeued. */
 function fullTimes(elements: readonly Element[]): readonly Span[] {
   const full: { call: number; end: number }[] = [];
   const times = elements.flatMap(({ put, taken }) => {
     if (!taken) return [];
-    // Whoever took it shows that it was in, and whoever put it in, that it was not out before.
+    // The element is in once either operation has completed, and stays in until both have begun.
     const time = { call: Math.min(put.end, taken.end), end: Math.max(put.call, taken.call) };
     return time.call < time.end ? [time] : [];
   });

@@ -1,15 +1,15 @@
 /**
- * Whether some order explains a register whose every value was made once (Gibbons & Korach 1997), in
- * the time it takes to sort. Written apart from the live check, which tests hold against it.
+ * Checks linearizability of a register with unique written values in sorting time (Gibbons & Korach 1997).
+ * Independent of the online checker, which tests compare against it.
  *
- * A value was current from its making to the next one's. Whoever made or saw it and was done by f
- * proves that it had begun by then; whoever began at s, that it had not ended before. An update that
- * saw one value and made another ties the two together, so they move as one chain.
+ * For each value, f is the earliest completion and s the latest invocation among its writer and readers: it became
+ * current by f and was not replaced before s. An update links the value it saw to the value it wrote, and linked
+ * values are ordered as one chain.
  */
-import { SwiftQuest } from './quest.ts';
-import type { Quest } from './quest.ts';
+import { DirectCheck } from './incremental-search.ts';
+import type { IncrementalSearch } from './incremental-search.ts';
 import { NOTHING } from './registers.ts';
-import type { Claim, Register } from './registers.ts';
+import type { RegisterClaim, Register } from './registers.ts';
 
 interface Span {
   f: number;
@@ -17,12 +17,12 @@ interface Span {
 }
 
 interface Value extends Span {
-  readonly maker: Claim | null;
+  readonly maker: RegisterClaim | null;
   next: Value | null;
 }
 
-/** Whether no value was made twice, and nobody speaks of what a value was not. */
-export function madeOnce({ initial, claims }: Register): boolean {
+/** True if no value is written twice and there is no failed strict CAS. */
+export function hasUniqueValues({ initial, claims }: Register): boolean {
   const made = new Set([initial]);
   return claims.every((claim) => {
     if (claim.missed !== NOTHING || made.has(claim.made)) return false;
@@ -31,8 +31,8 @@ export function madeOnce({ initial, claims }: Register): boolean {
   });
 }
 
-export const uniqueValues = (register: Register): Quest =>
-  new SwiftQuest(register.claims.length, () => hasOrder(register));
+export const uniqueValues = (register: Register): IncrementalSearch =>
+  new DirectCheck(register.claims.length, () => hasOrder(register));
 
 function hasOrder(register: Register): boolean {
   const values = currentValues(register);
@@ -43,24 +43,24 @@ function hasOrder(register: Register): boolean {
     if (first.maker && first.maker.saw !== NOTHING) continue;
     const chain = { f: Infinity, s: -Infinity };
     for (let value: Value | null = first; value; value = value.next) {
-      // Seen before somebody began who saw an older one.
+      // A newer value was observed before an operation began that saw an older one.
       if (value.f < chain.s) return false;
       widen(chain, value.s, value.f);
       chained++;
     }
     chains.push(chain);
   }
-  // What is in no chain runs in a circle.
-  return chained === values.size && apart(chains);
+  // Values outside every chain form a cycle of updates.
+  return chained === values.size && areOrderable(chains);
 }
 
-/** Every value that must have been current, and when; null if one cannot have been. */
+/** Every value that must have been current, with its interval. Returns null if one cannot have been. */
 function currentValues({ initial, claims }: Register): Map<number, Value> | null {
-  const makers = new Map<number, Claim>();
+  const makers = new Map<number, RegisterClaim>();
   for (const claim of claims) if (claim.made !== NOTHING) makers.set(claim.made, claim);
   const values = new Map<number, Value>();
   values.set(initial, { f: -Infinity, s: -Infinity, maker: null, next: null });
-  // What may never have happened did, once its value was seen.
+  // A write of unknown outcome is added below once its value has been observed.
   const happened = claims.filter(({ end }) => end !== Infinity);
   for (const { saw, made } of happened) {
     for (const number of [saw, made]) {
@@ -76,7 +76,7 @@ function currentValues({ initial, claims }: Register): Map<number, Value> | null
     const seen = values.get(saw)!;
     widen(seen, call, end);
     if (made === NOTHING) continue;
-    // Two updates of one value.
+    // Two updates of the same value cannot both succeed.
     if (seen.next) return null;
     seen.next = values.get(made)!;
   }
@@ -90,10 +90,10 @@ function widen(span: Span, s: number, f: number): void {
 }
 
 /**
- * Whether no two chains must each come before the other. One with f < s was current all that time; the
- * others need one instant between s and f.
+ * True if no two chains must each precede the other. A chain with f < s is current throughout [f, s]; any other
+ * needs one instant in [s, f].
  */
-function apart(chains: readonly Span[]): boolean {
+function areOrderable(chains: readonly Span[]): boolean {
   const lasting = chains.filter(({ f, s }) => f < s).sort((a, b) => a.f - b.f);
   if (lasting.some(({ f }, i) => i > 0 && f < lasting[i - 1]!.s)) return false;
   let next = 0;

@@ -1,27 +1,24 @@
-/**
- * From a history that no order explains to a smallest part of it that none explains either, by leaving
- * out ever smaller pieces (Zeller & Hildebrandt 2002).
- */
+/** Shrinks a non-linearizable history to a minimal one by delta debugging (Zeller & Hildebrandt 2002). */
 import type { RecordedModel, RecordedOperation } from '../../history/recorded.ts';
-import { registerOf, saysOf } from './registers.ts';
+import { registerOf, registerEffectOf } from './registers.ts';
 import type { Links } from './sources.ts';
-import { madeOnce } from './unique.ts';
+import { hasUniqueValues } from './unique.ts';
 
 type Operations = readonly RecordedOperation[];
 
 /**
- * Their operations hang together in one long chain from the first to the last. One that is kept for
- * what it made needs not say what it saw.
+ * Models whose operations form one long dependency chain. To allow shrinking, an operation whose source is removed
+ * becomes a blind write.
  */
 const CHAINED: ReadonlySet<RecordedModel> = new Set(['update-register', 'mutex']);
 
-/** So do those of a compare-and-set register whose values are unique, as in a store with versions. */
+/** True for the `CHAINED` models, and for CAS registers with unique values, as in a versioned store. */
 function isChained(model: RecordedModel, known: Operations): boolean {
   if (!model.startsWith('cas-')) return CHAINED.has(model);
-  return madeOnce(registerOf('cas-register', null, known));
+  return hasUniqueValues(registerOf('cas-register', null, known));
 }
 
-export class Part {
+export class HistorySubset {
   readonly members: readonly number[];
   private readonly model: RecordedModel;
   private readonly known: Operations;
@@ -42,18 +39,18 @@ export class Part {
     this.members = members;
   }
 
-  /** Its operations, as a history of their own. */
+  /** The member operations as a standalone history. */
   get operations(): Operations {
-    const kept = new Set(this.members);
+    const included = new Set(this.members);
     return this.members.map((at) => {
       const operation = this.known[at]!;
-      const whole = this.sources[at]!.every((source) => kept.has(source));
-      return whole || !this.isLink(operation) ? operation : withoutSight(this.model, operation);
+      const whole = this.sources[at]!.every((source) => included.has(source));
+      return whole || !this.isLink(operation) ? operation : asBlindWrite(this.model, operation);
     });
   }
 
-  /** The part without some of its members and without whoever could have its answer from them. */
-  without(left: readonly number[]): Part {
+  /** This subset without `left` and without every operation whose result may depend on those. */
+  without(left: readonly number[]): HistorySubset {
     const out = new Set(left);
     for (let before = -1; before !== out.size;) {
       before = out.size;
@@ -63,22 +60,22 @@ export class Part {
       }
     }
     const members = this.members.filter((at) => !out.has(at));
-    return new Part(this.model, this.known, this.sources, members, this.chained);
+    return new HistorySubset(this.model, this.known, this.sources, members, this.chained);
   }
 
   private isLink({ f, type }: RecordedOperation): boolean {
-    // A failed cas makes nothing, and says only what it saw.
+    // A failed CAS writes nothing, so it cannot become a blind write.
     return this.chained && f !== 'read' && (f !== 'cas' || type !== 'fail');
   }
 }
 
-function withoutSight(model: RecordedModel, operation: RecordedOperation): RecordedOperation {
-  const says = saysOf(model, operation);
-  return says && 'made' in says ? { ...operation, f: 'write', asked: says.made } : operation;
+function asBlindWrite(model: RecordedModel, operation: RecordedOperation): RecordedOperation {
+  const effect = registerEffectOf(model, operation);
+  return effect && 'made' in effect ? { ...operation, f: 'write', asked: effect.made } : operation;
 }
 
-/** Asks whether some order explains a part, until one is left that cannot be made smaller. */
-export function* smallest(whole: Part): Generator<Operations, Part, boolean> {
+/** Yields ever smaller subsets to be tested for linearizability, and returns a minimal failing one. */
+export function* smallest(whole: HistorySubset): Generator<Operations, HistorySubset, boolean> {
   let part = whole;
   let piece = Math.ceil(part.members.length / 2);
   for (;;) {

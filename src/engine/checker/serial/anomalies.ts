@@ -1,13 +1,13 @@
 /**
- * Names of what can be wrong with transactions, as Elle has them (VLDB 2020), and what each rules out:
- * Adya 1999 for G0 to G2, Cerone & Gotsman 2016 for snapshot isolation. All reads are of single records:
- * then repeatable read and serializability rule out the same.
+ * Transaction anomalies as named by Elle (VLDB 2020), and the isolation levels they rule out: Adya 1999 for G0 to
+ * G2, Cerone & Gotsman 2016 for snapshot isolation. Without predicate reads, repeatable read and serializability
+ * rule out the same anomalies.
  */
-import type { Shape } from './cycles.ts';
-import { KIND, MISSED, isMissed } from './graph.ts';
-import type { Link, Search } from './graph.ts';
+import type { CycleShape } from './cycles.ts';
+import { KIND, ANTI_DEPENDENCIES, isAntiDependency } from './graph.ts';
+import type { DependencyEdge, CycleFilter } from './graph.ts';
 
-/** The strongest first; each promises all that the next one does. */
+/** Isolation levels, strongest first; each implies the next. */
 export const ISOLATION = [
   'strict-serializable',
   'strong-session-serializable',
@@ -18,8 +18,8 @@ export const ISOLATION = [
 ] as const;
 export type Isolation = (typeof ISOLATION)[number];
 
-/** What one read shows by itself, or two. */
-export type Flaw =
+/** Anomalies that show in one or two reads, without a dependency cycle. */
+export type ReadAnomaly =
   | 'G1a'
   | 'G1b'
   | 'dirty-update'
@@ -29,16 +29,16 @@ export type Flaw =
   | 'duplicate-elements'
   | 'incompatible-order';
 
-/** What a cycle of dependencies is called. */
+/** Anomalies that are dependency cycles. */
 export type CycleName = 'G0' | 'G1c' | 'lost-update' | 'G-single' | 'G-nonadjacent' | 'G2-item';
 
-/** Order counts: that of each process, or that of all by the clock. */
+/** Suffix of a cycle's name: whether the cycle needs process order or real-time order. */
 export type Counted = '' | '-process' | '-realtime';
 
-export type AnomalyName = Flaw | `${CycleName}${Counted}`;
+export type AnomalyName = ReadAnomaly | `${CycleName}${Counted}`;
 
-/** The strongest that still can hold where somebody saw this; null: none of them. */
-export const AFTER_FLAW: Readonly<Record<Flaw, Isolation | null>> = {
+/** The strongest isolation level that can still hold given each anomaly; null if none. */
+export const STRONGEST_DESPITE: Readonly<Record<ReadAnomaly, Isolation | null>> = {
   'thin-air': null,
   'duplicate-elements': null,
   'incompatible-order': 'read-uncommitted',
@@ -51,7 +51,7 @@ export const AFTER_FLAW: Readonly<Record<Flaw, Isolation | null>> = {
 
 const { ww, wr, rw, process, realTime, rwInTime, rwInSession } = KIND;
 
-/** Within a family each is a special case of the next, as a cycle is of the same with more orders counted. */
+/** Within a family, each cycle is a special case of the next. The same holds for the suffixes in `COUNTED`. */
 const FAMILIES: readonly (readonly CycleName[])[] = [
   ['G0', 'G1c'],
   ['G-single', 'G-nonadjacent', 'G2-item'],
@@ -64,16 +64,16 @@ export interface CycleKind {
 }
 
 export interface CycleSearch extends CycleKind {
-  /** A knot of this search holds such a cycle, or a worse one. */
-  readonly search: Search;
-  readonly shape: Shape;
-  /** As in `AFTER_FLAW`. */
+  /** Selects the edges whose strongly connected components contain such a cycle or a worse one. */
+  readonly search: CycleFilter;
+  readonly shape: CycleShape;
+  /** The strongest isolation level that can still hold given such a cycle; null if none. */
   readonly leaves: Isolation | null;
 }
 
 function searchesOf(counted: Counted, orders: number, leaves?: Isolation): CycleSearch[] {
-  const missed = rw | (orders & MISSED);
-  const writes = ww | (orders & ~MISSED);
+  const missed = rw | (orders & ANTI_DEPENDENCIES);
+  const writes = ww | (orders & ~ANTI_DEPENDENCIES);
   const [flow, all] = [writes | wr, writes | wr | missed];
   const rows = [
     ['G0', writes, writes, false, null],
@@ -91,7 +91,7 @@ function searchesOf(counted: Counted, orders: number, leaves?: Isolation): Cycle
   }));
 }
 
-/** All that is looked for, the worst first; the last finds every cycle. */
+/** All cycle searches, most severe first. The last one finds every cycle. */
 export const SEARCHES: readonly CycleSearch[] = [
   ...searchesOf('', 0),
   ...searchesOf('-process', process | rwInSession, 'serializable'),
@@ -102,7 +102,7 @@ export const SEARCHES: readonly CycleSearch[] = [
   ),
 ];
 
-/** Whether a cycle of one kind is also one of another. Elle then names only the first. */
+/** True if every cycle of kind `one` is also of kind `other`. Elle then reports only `one`. */
 export function implies(one: CycleKind, other: CycleKind): boolean {
   const family = FAMILIES.find((names) => names.includes(one.name))!;
   return (
@@ -111,20 +111,21 @@ export function implies(one: CycleKind, other: CycleKind): boolean {
   );
 }
 
-export function kindOf(cycle: readonly Link[]): CycleKind {
+export function cycleKindOf(cycle: readonly DependencyEdge[]): CycleKind {
   const kinds = cycle.reduce((all, { kind }) => all | kind, 0);
   const bySession = kinds & (process | rwInSession) ? '-process' : '';
   const counted = kinds & (realTime | rwInTime) ? '-realtime' : bySession;
-  const missed = cycle.filter(({ kind }) => isMissed(kind)).length;
+  const missed = cycle.filter(({ kind }) => isAntiDependency(kind)).length;
   if (missed === 0) return { name: kinds & wr ? 'G1c' : 'G0', counted };
   if (missed === 1) return { name: 'G-single', counted };
   const isApart = cycle.every(
-    ({ kind }, at) => !isMissed(kind) || !isMissed(cycle[(at + 1) % cycle.length]!.kind),
+    ({ kind }, at) =>
+      !isAntiDependency(kind) || !isAntiDependency(cycle[(at + 1) % cycle.length]!.kind),
   );
   return { name: isApart ? 'G-nonadjacent' : 'G2-item', counted };
 }
 
-/** The weaker of two; null is the weakest. */
+/** The weaker of two isolation levels; null is the weakest. */
 export function weaker(a: Isolation | null, b: Isolation | null): Isolation | null {
   if (a === null || b === null) return null;
   return ISOLATION.indexOf(a) > ISOLATION.indexOf(b) ? a : b;

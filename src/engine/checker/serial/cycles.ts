@@ -1,55 +1,55 @@
-/** The shortest cycle of a given shape among transactions that lie on cycles together. */
+/** Finds the shortest cycle of a given shape within a strongly connected component. */
 import { KIND } from './graph.ts';
-import type { Dependencies, Link } from './graph.ts';
+import type { BuiltDependencyGraph, DependencyEdge } from './graph.ts';
 
-/** One edge of the kinds `first`, then any of the kinds `rest`. `apart`: as in `Search`. */
-export interface Shape {
+/** One edge of the kinds in `first`, then edges of the kinds in `rest`. `apart` forbids adjacent rw edges. */
+export interface CycleShape {
   readonly first: number;
   readonly rest: number;
   readonly apart: boolean;
 }
 
-/** Edges looked at for a shorter cycle: so many for each member of a knot, and so many in any case. */
+/** Edge budget for finding a shorter cycle: an amount per member of the component, plus a base amount. */
 const WORK_A_MEMBER = 50;
 const LEAST_WORK = 100_000;
-/** So many times as long is looked for a first one. */
+/** Budget multiplier while no cycle has been found yet. */
 const PATIENCE = 8;
 
 export class Cycles {
-  private readonly graph: Dependencies;
-  /** By node, the number of the last knot that it was in; by state, that of the last walk that reached it. */
-  private readonly knotOf: Int32Array;
+  private readonly graph: BuiltDependencyGraph;
+  /** Visit marks: the last component that contained each node, and the last walk that reached each state. */
+  private readonly componentOf: Int32Array;
   private readonly walkOf: Int32Array;
-  /** By state: the state of the transaction before it, and the kind of the edge from there. */
+  /** For each state, the previous transaction's state and the kind of the edge from it. */
   private readonly before: Int32Array;
   private readonly cameBy: Uint8Array;
   private readonly ranks = new Map<number, Int32Array>();
-  private knots = 0;
+  private componentCount = 0;
   private walks = 0;
   private work = 0;
 
-  constructor(graph: Dependencies) {
+  constructor(graph: BuiltDependencyGraph) {
     this.graph = graph;
-    this.knotOf = new Int32Array(graph.nodes);
+    this.componentOf = new Int32Array(graph.nodes);
     this.walkOf = new Int32Array(2 * graph.nodes);
     this.before = new Int32Array(2 * graph.nodes);
     this.cameBy = new Uint8Array(2 * graph.nodes);
   }
 
-  /** `knot` lists nodes. A large one is searched only in part. */
+  /** The shortest wanted cycle among the nodes of `component`. A large component is searched only in part. */
   shortest(
-    knot: readonly number[],
-    shape: Shape,
-    isWanted: (cycle: readonly Link[]) => boolean,
-  ): readonly Link[] | null {
-    this.knots++;
-    for (const node of knot) this.knotOf[node] = this.knots;
-    const enough = LEAST_WORK + WORK_A_MEMBER * knot.length;
-    let shortest: readonly Link[] | null = null;
+    component: readonly number[],
+    shape: CycleShape,
+    isWanted: (cycle: readonly DependencyEdge[]) => boolean,
+  ): readonly DependencyEdge[] | null {
+    this.componentCount++;
+    for (const node of component) this.componentOf[node] = this.componentCount;
+    const enough = LEAST_WORK + WORK_A_MEMBER * component.length;
+    let shortest: readonly DependencyEdge[] | null = null;
     this.work = 0;
-    for (const start of knot) {
+    for (const start of component) {
       if (start >= this.graph.transactions) break;
-      const found = this.wayBack(start, shape, shortest?.length ?? Infinity);
+      const found = this.cycleThrough(start, shape, shortest?.length ?? Infinity);
       const cycle = found && simple(found).map((link) => this.plainest(link));
       if (cycle && isWanted(cycle)) shortest = cycle;
       if (shortest?.length === 2 || this.work > (shortest ? enough : PATIENCE * enough)) break;
@@ -57,11 +57,18 @@ export class Cycles {
     return shortest;
   }
 
-  /** Breadth first by transactions, whatever lies between them; null: none with fewer than `below` links. */
-  private wayBack(start: number, shape: Shape, below: number): readonly Link[] | null {
-    const { graph, knotOf, walkOf, before, cameBy } = this;
+  /**
+   * Breadth-first search for a cycle through `start` with fewer than `below` links, or null. Auxiliary nodes do
+   * not count.
+   */
+  private cycleThrough(
+    start: number,
+    shape: CycleShape,
+    below: number,
+  ): readonly DependencyEdge[] | null {
+    const { graph, componentOf, walkOf, before, cameBy } = this;
     const walk = ++this.walks;
-    // Only what comes before the start in a topological order can lead back to it.
+    // Only nodes that precede `start` in topological order can lead back to it.
     const rank = this.rankBy(shape.rest);
     let level = [2 * start];
     for (let length = 1; length < below && level.length > 0; length++) {
@@ -73,9 +80,10 @@ export class Cycles {
           const last = graph.first[(state >> 1) + 1]!;
           for (let edge = graph.first[state >> 1]!; edge < last; edge++) {
             this.work++;
-            const to = graph.led(state, edge, search);
+            const to = graph.nextState(state, edge, search);
             const node = to >> 1;
-            if (to < 0 || knotOf[node] !== this.knots || walkOf[to] === walk) continue;
+            if (to < 0 || componentOf[node] !== this.componentCount || walkOf[to] === walk)
+              continue;
             const kind = state === from ? graph.kinds[edge]! : cameBy[state]!;
             if (node === start) {
               if (to & 1) continue;
@@ -100,16 +108,16 @@ export class Cycles {
     return rank;
   }
 
-  private linksTo(end: number, start: number): readonly Link[] {
-    const links: Link[] = [];
+  private linksTo(end: number, start: number): readonly DependencyEdge[] {
+    const links: DependencyEdge[] = [];
     for (let state = end; state >> 1 !== start; state = this.before[state]!) {
       links.push({ from: this.before[state]! >> 1, to: state >> 1, kind: this.cameBy[state]! });
     }
     return links.reverse();
   }
 
-  /** Of several dependencies between two transactions Elle names a cycle by ww, else wr, else rw. */
-  private plainest(link: Link): Link {
+  /** Relabels a link as Elle does if two transactions have several dependencies: ww, else wr, else rw. */
+  private plainest(link: DependencyEdge): DependencyEdge {
     const { first, ends, kinds, transactions } = this.graph;
     for (const kind of [KIND.ww, KIND.wr, KIND.rw]) {
       if (kind === link.kind) break;
@@ -127,8 +135,8 @@ export class Cycles {
   }
 }
 
-/** A walk that keeps missed writes apart may pass a transaction twice; the loop between is a cycle. */
-function simple(walk: readonly Link[]): readonly Link[] {
+/** A walk without adjacent rw edges may visit a transaction twice; if so, returns that inner cycle. */
+function simple(walk: readonly DependencyEdge[]): readonly DependencyEdge[] {
   const left = new Map<number, number>();
   for (const [at, { from }] of walk.entries()) {
     if (left.has(from)) return walk.slice(left.get(from), at);

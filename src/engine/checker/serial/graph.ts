@@ -1,10 +1,9 @@
 /**
- * Dependencies between transactions, each with its kind (Adya 1999), and cycles among some kinds of them.
- * Vast histories have millions: edges lie in typed arrays, and what joins many to many goes through a node
- * between them.
+ * Graph of typed dependencies between transactions (Adya 1999). Large histories have millions of edges, so edges
+ * are stored in typed arrays and many-to-many dependencies go through auxiliary nodes.
  */
 
-/** Kinds of edges, as bits. */
+/** Edge kinds, as bit flags. */
 export const KIND = {
   /** `to` wrote the version after `from`'s. */
   ww: 1,
@@ -12,30 +11,30 @@ export const KIND = {
   wr: 2,
   /** `to` wrote the version after the one that `from` read. */
   rw: 4,
-  /** One process did `from` before `to`. */
+  /** The same process ran `from` before `to`. */
   process: 8,
-  /** `from` was over before `to` began. */
+  /** `from` completed before `to` began. */
   realTime: 16,
-  /** As `rw`, but only where real time counts: by that alone one version is known to be the later one. */
+  /** An `rw` edge whose version order is known only from real time. */
   rwInTime: 64,
-  /** The same where only the order of a process says which version is the later one. */
+  /** An `rw` edge whose version order is known only from process order. */
   rwInSession: 128,
-  /** Goes on from a node between: the edge that led there says why. */
+  /** An edge leaving an auxiliary node. The edge into that node gives the kind. */
   onward: 32,
 } as const;
 
-/** `to` wrote what `from` did not see yet. */
-export const isMissed = (kind: number): boolean => (kind & MISSED) !== 0;
-export const MISSED = KIND.rw | KIND.rwInTime | KIND.rwInSession;
+/** True for an anti-dependency (any `rw` kind): `to` wrote a version that `from` did not see. */
+export const isAntiDependency = (kind: number): boolean => (kind & ANTI_DEPENDENCIES) !== 0;
+export const ANTI_DEPENDENCIES = KIND.rw | KIND.rwInTime | KIND.rwInSession;
 
-export interface Link {
+export interface DependencyEdge {
   readonly from: number;
   readonly to: number;
   readonly kind: number;
 }
 
-/** Numbers in the order in which they come, without a list's cost for each. */
-class Numbers {
+/** A growable `Int32Array`. */
+class IntList {
   length = 0;
   private held = new Int32Array(1024);
 
@@ -53,14 +52,14 @@ class Numbers {
   }
 }
 
-/** Takes edges until it is asked for cycles. */
+/** Collects edges; `built()` returns the searchable graph. */
 export class DependencyGraph {
-  /** Nodes from here on lie between transactions. */
+  /** Number of transactions. Nodes with this index or higher are auxiliary. */
   readonly transactions: number;
   private nodes: number;
-  private readonly from = new Numbers();
-  private readonly to = new Numbers();
-  private readonly kind = new Numbers();
+  private readonly from = new IntList();
+  private readonly to = new IntList();
+  private readonly kind = new IntList();
 
   constructor(transactions: number) {
     this.transactions = transactions;
@@ -78,8 +77,8 @@ export class DependencyGraph {
     this.kind.push(kind);
   }
 
-  built(): Dependencies {
-    return new Dependencies(
+  built(): BuiltDependencyGraph {
+    return new BuiltDependencyGraph(
       this.transactions,
       this.nodes,
       this.from.done(),
@@ -89,26 +88,26 @@ export class DependencyGraph {
   }
 }
 
-/** Transactions that all come after some others, but never after themselves: each takes few edges. */
-export class Row {
+/** Adds edges from a transaction to a range of others in O(log n) edges via a segment tree, skipping self-edges. */
+export class RangeEdges {
   private readonly graph: DependencyGraph;
   private readonly places: ReadonlyMap<number, number>;
-  private readonly those: readonly number[];
-  /** By place and length, a power of two: what leads to so many from there on. */
+  private readonly targets: readonly number[];
+  /** Auxiliary nodes by start index and length (a power of two). Each leads to all targets in its range. */
   private readonly nodes = new Map<string, number>();
 
-  constructor(graph: DependencyGraph, those: readonly number[]) {
+  constructor(graph: DependencyGraph, targets: readonly number[]) {
     this.graph = graph;
-    this.those = those;
-    this.places = new Map(those.map((one, place) => [one, place]));
+    this.targets = targets;
+    this.places = new Map(targets.map((one, place) => [one, place]));
   }
 
-  /** From a place on, they come after this one. */
+  /** Adds edges from `one` to all targets from index `from` on. */
   follow(one: number, kind: number, from = 0): void {
     const own = this.places.get(one) ?? -1;
-    if (own < from) return this.lead(one, kind, from, this.those.length);
+    if (own < from) return this.lead(one, kind, from, this.targets.length);
     this.lead(one, kind, from, own);
-    this.lead(one, kind, own + 1, this.those.length);
+    this.lead(one, kind, own + 1, this.targets.length);
   }
 
   private lead(one: number, kind: number, from: number, to: number): void {
@@ -121,7 +120,7 @@ export class Row {
   }
 
   private node(at: number, length: number): number {
-    if (length === 1) return this.those[at]!;
+    if (length === 1) return this.targets[at]!;
     const name = `${at} ${length}`;
     let node = this.nodes.get(name);
     if (node === undefined) {
@@ -135,18 +134,18 @@ export class Row {
 }
 
 /**
- * Which cycles count. `apart`: only those in which no `rw` follows another at once, round the end too,
- * which are what snapshot isolation rules out (Cerone & Gotsman 2016, theorem 4.1).
+ * Selects the cycles that count. `apart` allows only cycles without two adjacent `rw` edges (wrapping around),
+ * which are the ones that snapshot isolation forbids (Cerone & Gotsman 2016, theorem 4.1).
  */
-export interface Search {
+export interface CycleFilter {
   readonly kinds: number;
   readonly apart: boolean;
 }
 
-export class Dependencies {
+export class BuiltDependencyGraph {
   readonly transactions: number;
   readonly nodes: number;
-  /** Of each node, where its edges begin in the two lists behind. */
+  /** Offset of each node's first edge in `ends` and `kinds` (compressed sparse rows). */
   readonly first: Int32Array;
   readonly ends: Int32Array;
   readonly kinds: Uint8Array;
@@ -174,25 +173,25 @@ export class Dependencies {
   }
 
   /**
-   * Where an edge leads from a state: a node, and whether an `rw` led to it. -1: nowhere. States are even
-   * after anything else.
+   * The state reached via `edge`, or -1 if the edge is not allowed. A state is 2 * node, plus 1 if entered by an
+   * `rw` edge.
    */
-  led(state: number, edge: number, { kinds, apart }: Search): number {
+  nextState(state: number, edge: number, { kinds, apart }: CycleFilter): number {
     const kind = this.kinds[edge]!;
     const isOnward = kind === KIND.onward;
     if (!isOnward && (kind & kinds) === 0) return -1;
     const after = 2 * this.ends[edge]!;
     if (!apart) return after;
     if (isOnward) return after + (state & 1);
-    if (!isMissed(kind)) return after;
+    if (!isAntiDependency(kind)) return after;
     return state & 1 ? -1 : after + 1;
   }
 
   /**
-   * Strongly connected components, by Tarjan's algorithm (1972). `knots`: those with a cycle, each as its
-   * nodes in ascending order. `rank`: by node; no edge leads to a higher one.
+   * Tarjan's strongly connected components (1972). `knots` lists those with a cycle, each as ascending nodes.
+   * `rank` is per node; no edge leads to a higher rank.
    */
-  components(search: Search): { readonly knots: number[][]; readonly rank: Int32Array } {
+  components(search: CycleFilter): { readonly knots: number[][]; readonly rank: Int32Array } {
     const rank = new Int32Array(this.nodes);
     const size = 2 * this.nodes;
     const index = new Int32Array(size);
@@ -208,7 +207,7 @@ export class Dependencies {
       stack.push(state);
       path.push(state);
     };
-    // The latest transaction first: then ranks follow time closely, and bound a search well.
+    // Start from the latest transaction, so that ranks follow time closely and prune searches well.
     for (let at = 0, found = 0; at < this.nodes; at++) {
       const root = 2 * (at < this.transactions ? this.transactions - 1 - at : at);
       if (index[root] !== 0) continue;
@@ -216,7 +215,7 @@ export class Dependencies {
       while (path.length > 0) {
         const state = path.at(-1)!;
         if (next[state]! < this.first[(state >> 1) + 1]!) {
-          const to = this.led(state, next[state]!++, search);
+          const to = this.nextState(state, next[state]!++, search);
           if (to < 0) continue;
           if (index[to] === 0) enter(to);
           else if (onStack[to]) low[state] = Math.min(low[state]!, index[to]!);

@@ -1,58 +1,64 @@
-/** What transactions did wrong, by name, and the strongest model that all of it leaves. */
+/** Finds the anomalies in a transactional history and the strongest isolation level that they allow. */
 import type { JudgedEdge } from '../judgement.ts';
 import type { EdgeWhy } from '../verdict.ts';
-import { AFTER_FLAW, SEARCHES, implies, kindOf, weaker } from './anomalies.ts';
+import { STRONGEST_DESPITE, SEARCHES, implies, cycleKindOf, weaker } from './anomalies.ts';
 import type { AnomalyName, CycleKind, Isolation } from './anomalies.ts';
 import { Cycles } from './cycles.ts';
-import { DependencyGraph, KIND, isMissed } from './graph.ts';
-import type { Dependencies, Link } from './graph.ts';
-import type { Found } from './list-append.ts';
+import { DependencyGraph, KIND, isAntiDependency } from './graph.ts';
+import type { BuiltDependencyGraph, DependencyEdge } from './graph.ts';
+import type { FoundAnomaly } from './list-append.ts';
 import { updatesOf } from '../steps.ts';
-import type { Transaction } from '../steps.ts';
+import type { RecordedTransaction } from '../steps.ts';
 
 export interface Anomaly {
   readonly name: AnomalyName;
-  /** How many knots of such cycles there are, or answers that show it. */
+  /** Number of occurrences: components with such a cycle, or reads that show the anomaly. */
   readonly count: number;
-  /** An example: positions among the history's operations, the one to blame last. */
+  /** Operation indices of one example, with the blamed operation last. */
   readonly operations: readonly number[];
-  /** Why each must come before the next, round to the first; empty: an answer shows it by itself. */
+  /** The example's dependency cycle; empty if a read shows the anomaly directly. */
   readonly edges: readonly JudgedEdge[];
 }
 
 export interface Isolated {
-  /** What single answers show, then cycles: the shortest first, and of equal ones the worst. */
+  /** Non-cycle anomalies first, then cycles by length and, at equal length, by severity. */
   readonly anomalies: readonly Anomaly[];
-  /** The strongest model that none of them rules out; null: not even the weakest holds. */
+  /** The strongest isolation level that no anomaly rules out; null if none. */
   readonly holds: Isolation | null;
 }
 
-/** What a kind of record knows of its own. */
+/** Analysis specific to a data type (lists or registers), from which anomalies are derived. */
 export interface Records {
-  readonly found: readonly Found[];
+  readonly found: readonly FoundAnomaly[];
   readonly happened: Uint8Array;
-  /** Versions of which a read does not tell whose it saw. */
+  /** Versions written more than once, whose reads have an ambiguous writer. */
   readonly twice?: ReadonlySet<string>;
   depend(graph: DependencyGraph, isTimed: boolean): void;
 }
 
-function dependenciesOf(transactions: readonly Transaction[], records: Records, isTimed: boolean) {
+function dependenciesOf(
+  transactions: readonly RecordedTransaction[],
+  records: Records,
+  isTimed: boolean,
+) {
   const graph = new DependencyGraph(transactions.length);
   records.depend(graph, isTimed);
   addOrders(graph, transactions, records.happened, isTimed);
   return graph.built();
 }
 
-const hasCycle = (dependencies: Dependencies): boolean =>
+const hasCycle = (dependencies: BuiltDependencyGraph): boolean =>
   dependencies.components(SEARCHES.at(-1)!.search).knots.length > 0;
 
-/** Whether `isolationOf` would find anything, without the work of naming it. */
-export const hasAnomaly = (transactions: readonly Transaction[], records: Records): boolean =>
-  records.found.length > 0 || hasCycle(dependenciesOf(transactions, records, true));
+/** True if `isolationOf` would find an anomaly. Cheaper, because nothing is classified. */
+export const hasAnomaly = (
+  transactions: readonly RecordedTransaction[],
+  records: Records,
+): boolean => records.found.length > 0 || hasCycle(dependenciesOf(transactions, records, true));
 
-/** `isTimed`: the positions of events are real time; otherwise they only order each process's own. */
+/** Classifies all anomalies. Unless `isTimed`, event indices give only per-process order, not real time. */
 export function isolationOf(
-  transactions: readonly Transaction[],
+  transactions: readonly RecordedTransaction[],
   records: Records,
   isTimed = true,
 ): Isolated {
@@ -68,17 +74,17 @@ export function isolationOf(
   };
   for (const { flaw: name, by } of records.found) {
     note({ name, count: 1, operations: by.map((place) => transactions[place]!.at), edges: [] });
-    holds = weaker(holds, AFTER_FLAW[name]);
+    holds = weaker(holds, STRONGEST_DESPITE[name]);
   }
   const { cycles, leaves } = isCyclic ? cyclesOf(dependencies) : { cycles: [], leaves: holds };
   const cyclic = cycles.map((cycle) => {
-    const { name, counted } = kindOf(cycle);
-    return toldOf(transactions, cycle, `${name}${counted}`);
+    const { name, counted } = cycleKindOf(cycle);
+    return anomalyOf(transactions, cycle, `${name}${counted}`);
   });
   const lost = lostUpdates(transactions, records.twice).map((pair) =>
-    toldOf(transactions, pair, 'lost-update'),
+    anomalyOf(transactions, pair, 'lost-update'),
   );
-  // A lost update is less bad than a cycle without a missed write, and says more than one with.
+  // Rank lost updates after G0 and G1c, which are worse, and before rw cycles, which are less specific.
   const isWorse = ({ name }: Anomaly): boolean => name === 'G0' || name === 'G1c';
   for (const found of [
     ...cyclic.filter(isWorse),
@@ -92,40 +98,40 @@ export function isolationOf(
   };
 }
 
-/** Of each knot one cycle of every kind that no other there implies, and the model that all knots leave. */
-function cyclesOf(dependencies: Dependencies) {
+/** For each component, one cycle of each kind not already implied, plus the strongest level left by all. */
+function cyclesOf(dependencies: BuiltDependencyGraph) {
   const finder = new Cycles(dependencies);
-  const cycles: (readonly Link[])[] = [];
-  /** By transaction: the kinds of the reported cycles that it is on. */
+  const cycles: (readonly DependencyEdge[])[] = [];
+  /** For each transaction, the kinds of the reported cycles that contain it. */
   const reported = new Map<number, CycleKind[]>();
   let leaves: Isolation | null = 'strict-serializable';
   for (const wanted of SEARCHES) {
     const { search, shape } = wanted;
-    for (const knot of dependencies.components(search).knots) {
+    for (const component of dependencies.components(search).knots) {
       leaves = weaker(leaves, wanted.leaves);
-      const known = knot.flatMap((member) => reported.get(member) ?? []);
+      const known = component.flatMap((member) => reported.get(member) ?? []);
       if (known.some((kind) => implies(kind, wanted))) continue;
-      let cycle = finder.shortest(knot, shape, (found) => implies(kindOf(found), wanted));
-      // No knot goes unnamed, however large.
+      let cycle = finder.shortest(component, shape, (found) => implies(cycleKindOf(found), wanted));
+      // Fall back to any cycle, so that even a very large component is reported.
       if (!cycle && known.length === 0 && shape.rest === search.kinds) {
-        cycle = finder.shortest(knot, { ...shape, first: search.kinds }, () => true);
+        cycle = finder.shortest(component, { ...shape, first: search.kinds }, () => true);
       }
       if (!cycle) continue;
       cycles.push(cycle);
-      const kind = kindOf(cycle);
+      const kind = cycleKindOf(cycle);
       for (const { from } of cycle) reported.set(from, [...(reported.get(from) ?? []), kind]);
     }
   }
   return { cycles, leaves };
 }
 
-/** For each such version, two who saw it and both wrote there: neither saw what the other wrote. */
+/** For each version that two transactions both read and then overwrote, that pair as a cycle. */
 function lostUpdates(
-  transactions: readonly Transaction[],
+  transactions: readonly RecordedTransaction[],
   twice: ReadonlySet<string> = new Set(),
-): (readonly Link[])[] {
+): (readonly DependencyEdge[])[] {
   const updated = new Map<string, number>();
-  const lost = new Map<string, readonly Link[]>();
+  const lost = new Map<string, readonly DependencyEdge[]>();
   transactions.forEach((transaction, one) => {
     for (const version of updatesOf(transaction)) {
       if (twice.has(version) || lost.has(version)) continue;
@@ -141,13 +147,13 @@ function lostUpdates(
   return [...lost.values()];
 }
 
-/** No process is called this. */
+/** Key for the real-time order, chosen so that it cannot clash with a process name. */
 const ALL = '\u0000all';
 
-/** The order of each process, and that of the clock: whoever is over leads to all that begins from then on. */
+/** Adds process-order and real-time edges: a completed transaction precedes all that begin later. */
 function addOrders(
   graph: DependencyGraph,
-  transactions: readonly Transaction[],
+  transactions: readonly RecordedTransaction[],
   happened: Uint8Array,
   isTimed: boolean,
 ): void {
@@ -186,18 +192,18 @@ const WHY: Readonly<Record<number, EdgeWhy>> = {
   [KIND.realTime]: 'real-time',
 };
 
-function toldOf(
-  transactions: readonly Transaction[],
-  cycle: readonly Link[],
+function anomalyOf(
+  transactions: readonly RecordedTransaction[],
+  cycle: readonly DependencyEdge[],
   name: AnomalyName,
 ): Anomaly {
   const at = (place: number): number => transactions[place]!.at;
   const edges = cycle.map(({ from, to, kind }) => ({
     from: at(from),
     to: at(to),
-    why: isMissed(kind) ? ('overwrite' as const) : WHY[kind]!,
+    why: isAntiDependency(kind) ? ('overwrite' as const) : WHY[kind]!,
   }));
-  // Whoever ended last closed it.
+  // Sort by completion, so that the transaction that closed the cycle comes last.
   const operations = cycle
     .map(({ from }) => transactions[from]!)
     .toSorted((a, b) => a.end - b.end)

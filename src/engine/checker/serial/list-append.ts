@@ -1,19 +1,19 @@
 /**
- * Transactions that append unique elements to lists and read them whole (Elle §4, VLDB 2020). A list tells
- * the order of all that was appended to it, so every dependency is known and none is guessed: without a
- * cycle there is an order. What nobody read stands behind all that somebody did.
+ * Analyses list-append transactions, which append unique elements and read whole lists (Elle §4, VLDB 2020). A
+ * read reveals the order of all earlier appends, so every dependency is known and an acyclic graph implies a valid
+ * order. Unread elements are ordered after all read ones.
  */
 import { firstUnder } from '../../history/recorded.ts';
-import type { Flaw } from './anomalies.ts';
-import { KIND, Row } from './graph.ts';
+import type { ReadAnomaly } from './anomalies.ts';
+import { KIND, RangeEdges } from './graph.ts';
 import type { DependencyGraph } from './graph.ts';
-import { nameOf } from '../steps.ts';
-import type { Transaction } from '../steps.ts';
+import { valueKeyOf } from '../steps.ts';
+import type { RecordedTransaction } from '../steps.ts';
 
-/** What one read shows by itself, or together with another. */
-export interface Found {
-  readonly flaw: Flaw;
-  /** Places of transactions; the last is the one whose answer shows it. */
+/** An anomaly that shows in one or two reads. */
+export interface FoundAnomaly {
+  readonly flaw: ReadAnomaly;
+  /** Indices of the transactions involved; the last one's result reveals the anomaly. */
   readonly by: readonly number[];
 }
 
@@ -21,41 +21,41 @@ const NOBODY = -1;
 
 interface Element {
   readonly by: number;
-  /** Its transaction put no other behind it. */
+  /** True if this is its transaction's last append to the list. */
   isLast: boolean;
-  /** In the longest list read; -1: nobody read it. */
+  /** Index in the longest list read; -1 if never read. */
   place: number;
 }
 
-/** One list: who appended what, and the longest that anybody read of it. */
+/** The appends to one list, and the longest value read from it. */
 interface List {
   readonly elements: Map<unknown, Element>;
   longest: readonly unknown[];
-  /** Who read that. */
+  /** The transaction that read `longest`. */
   reader: number;
-  /** Transactions with the number of elements that each read, one after the other. */
+  /** Flat pairs of (transaction, number of elements it read). */
   readonly reads: number[];
 }
 
-/** What a transaction knows of a list by what it did itself. */
+/** A transaction's own earlier reads of and appends to one list. */
 interface Own {
-  /** What it read last; null: nothing. */
+  /** The transaction's last read of the list, or null. */
   readonly read: readonly unknown[] | null;
-  /** What it appended since. */
+  /** Elements appended since that read. */
   readonly appended: unknown[];
 }
 
 export class Lists {
-  readonly found: Found[] = [];
-  /** By place: whether it happened, as far as anybody can tell. */
+  readonly found: FoundAnomaly[] = [];
+  /** For each transaction, 1 if it is known to have committed. */
   readonly happened: Uint8Array;
-  /** False: an element was appended twice, and whoever reads it does not tell whose it saw. */
-  isTold = true;
-  private readonly transactions: readonly Transaction[];
+  /** False if an element was appended twice, which makes its writer ambiguous. */
+  isUnambiguous = true;
+  private readonly transactions: readonly RecordedTransaction[];
   private readonly init: unknown;
   private readonly lists = new Map<string, List>();
 
-  constructor(transactions: readonly Transaction[], init: unknown) {
+  constructor(transactions: readonly RecordedTransaction[], init: unknown) {
     this.transactions = transactions;
     this.init = init;
     this.happened = Uint8Array.from(transactions, ({ type }) => (type === 'ok' ? 1 : 0));
@@ -64,11 +64,11 @@ export class Lists {
     for (const list of this.lists.values()) this.noteDirtyUpdates(list);
   }
 
-  /** A committed append to a list that held what a failed transaction had appended. */
+  /** Finds committed appends that follow an element appended by a failed transaction. */
   private noteDirtyUpdates({ elements, longest }: List): void {
     let failed = NOBODY;
     for (const each of longest) {
-      const by = elements.get(nameOf(each))?.by ?? NOBODY;
+      const by = elements.get(valueKeyOf(each))?.by ?? NOBODY;
       const type = this.transactions[by]?.type;
       if (type === 'fail') failed = by;
       if (type !== 'ok' || failed === NOBODY) continue;
@@ -82,7 +82,7 @@ export class Lists {
     if (!list) {
       const first = (firstUnder(this.init, key) ?? []) as readonly unknown[];
       const elements = new Map(
-        first.map((each, place) => [nameOf(each), { by: NOBODY, isLast: true, place }]),
+        first.map((each, place) => [valueKeyOf(each), { by: NOBODY, isLast: true, place }]),
       );
       this.lists.set(key, (list = { elements, longest: first, reader: NOBODY, reads: [] }));
     }
@@ -98,8 +98,8 @@ export class Lists {
       const element = { by, isLast: true, place: -1 };
       last.set(key, element);
       const { elements } = this.listOf(key);
-      if (elements.has(nameOf(value))) this.isTold = false;
-      elements.set(nameOf(value), element);
+      if (elements.has(valueKeyOf(value))) this.isUnambiguous = false;
+      elements.set(valueKeyOf(value), element);
     }
   }
 
@@ -112,70 +112,70 @@ export class Lists {
         own.appended.push(value);
         continue;
       }
-      const told = (value ?? []) as readonly unknown[];
-      const others = told.length - own.appended.length;
+      const returned = (value ?? []) as readonly unknown[];
+      const others = returned.length - own.appended.length;
       const isAsLeft =
         others >= 0 &&
-        isSame(told.slice(others), own.appended) &&
-        (!own.read || isSame(told.slice(0, others), own.read));
+        isSame(returned.slice(others), own.appended) &&
+        (!own.read || isSame(returned.slice(0, others), own.read));
       if (!isAsLeft) this.found.push({ flaw: 'internal', by: [by] });
       const isFirst = !own.read;
-      known.set(key, { read: told, appended: [] });
-      if (this.compare(by, this.listOf(key), told) && isAsLeft && isFirst) {
-        this.noteRead(by, key, told, others);
+      known.set(key, { read: returned, appended: [] });
+      if (this.compare(by, this.listOf(key), returned) && isAsLeft && isFirst) {
+        this.noteRead(by, key, returned, others);
       }
     }
   }
 
-  /** Whether what was read can have grown into the longest that anybody read, or that into this. */
-  private compare(by: number, list: List, told: readonly unknown[]): boolean {
+  /** True if one of `returned` and the longest read is a prefix of the other. Updates the longest read. */
+  private compare(by: number, list: List, returned: readonly unknown[]): boolean {
     const { elements, longest } = list;
-    const common = Math.min(told.length, longest.length);
+    const common = Math.min(returned.length, longest.length);
     for (let i = 0; i < common; i++) {
-      if (nameOf(told[i]) === nameOf(longest[i])) continue;
-      this.check(by, list, told, 0);
+      if (valueKeyOf(returned[i]) === valueKeyOf(longest[i])) continue;
+      this.check(by, list, returned, 0);
       const others = list.reader === NOBODY ? [] : [list.reader];
       this.found.push({ flaw: 'incompatible-order', by: [...others, by] });
       return false;
     }
-    if (told.length <= longest.length) return true;
-    this.check(by, list, told, longest.length);
-    for (let place = longest.length; place < told.length; place++) {
-      const element = elements.get(nameOf(told[place]));
+    if (returned.length <= longest.length) return true;
+    this.check(by, list, returned, longest.length);
+    for (let place = longest.length; place < returned.length; place++) {
+      const element = elements.get(valueKeyOf(returned[place]));
       if (!element) continue;
       if (element.place < 0) element.place = place;
       if (element.by !== NOBODY && this.transactions[element.by]!.type === 'info') {
         this.happened[element.by] = 1;
       }
     }
-    list.longest = told;
+    list.longest = returned;
     list.reader = by;
     return true;
   }
 
-  /** `count`: how many elements others had put there, as far as this transaction knew. */
-  private noteRead(by: number, key: string, told: readonly unknown[], count: number): void {
+  /** Records a read. `count` is the number of elements before the transaction's own appends. */
+  private noteRead(by: number, key: string, returned: readonly unknown[], count: number): void {
     const list = this.listOf(key);
     const isOwn = this.transactions[by]!.steps.some((step) => {
       const place =
         step.f === 'append' && step.key === key
-          ? list.elements.get(nameOf(step.value))?.place
+          ? list.elements.get(valueKeyOf(step.value))?.place
           : undefined;
       return place !== undefined && place >= 0 && place < count;
     });
     if (isOwn) this.found.push({ flaw: 'future-read', by: [by] });
-    const last = count > 0 ? list.elements.get(nameOf(told[count - 1])) : undefined;
+    const last = count > 0 ? list.elements.get(valueKeyOf(returned[count - 1])) : undefined;
     if (last && !last.isLast && last.by !== by) {
       this.found.push({ flaw: 'G1b', by: [last.by, by] });
     }
     list.reads.push(by, count);
   }
 
-  /** Elements from a place on, which nobody has read before. */
-  private check(by: number, { elements }: List, told: readonly unknown[], from: number): void {
+  /** Checks the elements from index `from` on for unwritten, aborted and duplicate values. */
+  private check(by: number, { elements }: List, returned: readonly unknown[], from: number): void {
     const seen = new Set<unknown>();
-    for (let place = from; place < told.length; place++) {
-      const name = nameOf(told[place]);
+    for (let place = from; place < returned.length; place++) {
+      const name = valueKeyOf(returned[place]);
       const element = elements.get(name);
       if (!element) this.found.push({ flaw: 'thin-air', by: [by] });
       else if (element.by !== NOBODY && this.transactions[element.by]!.type === 'fail') {
@@ -188,11 +188,11 @@ export class Lists {
     }
   }
 
-  /** Who wrote after whom, who read from whom, and who did not see whom yet. */
+  /** Adds the ww, wr and rw edges to `graph`. */
   depend(graph: DependencyGraph): void {
     for (const list of this.lists.values()) {
       const writers = list.longest.map((each, place) => this.writerOf(list, each, place));
-      // By place in the list: who wrote there or, if nobody is known to, before.
+      // For each list index, its writer or, if unknown, the nearest earlier known writer.
       const written: number[] = [];
       let last = NOBODY;
       for (const writer of writers) {
@@ -203,7 +203,7 @@ export class Lists {
         written.push(last);
       }
       const unread = this.unreadIn(list);
-      const behind = new Row(graph, unread);
+      const behind = new RangeEdges(graph, unread);
       if (last !== NOBODY) behind.follow(last, KIND.ww);
       const next: number[] = [];
       for (let place = writers.length - 1; place >= 0; place--) {
@@ -220,13 +220,13 @@ export class Lists {
     }
   }
 
-  /** An element that a list holds twice was appended where it stands first. */
+  /** The committed writer of the element at `place`. A duplicate counts only at its first position. */
   private writerOf({ elements }: List, name: unknown, place: number): number {
-    const element = elements.get(nameOf(name));
+    const element = elements.get(valueKeyOf(name));
     return element?.place === place && this.happened[element.by] ? element.by : NOBODY;
   }
 
-  /** Who certainly appended what nobody read. */
+  /** Committed transactions with an append that was never read. */
   private unreadIn({ elements }: List): readonly number[] {
     const unread = new Set<number>();
     for (const { by, place } of elements.values()) {
@@ -237,4 +237,4 @@ export class Lists {
 }
 
 const isSame = (a: readonly unknown[], b: readonly unknown[]): boolean =>
-  a.length === b.length && a.every((each, place) => nameOf(each) === nameOf(b[place]));
+  a.length === b.length && a.every((each, place) => valueKeyOf(each) === valueKeyOf(b[place]));

@@ -1,49 +1,49 @@
 /**
- * Transactions on registers (Elle §6, VLDB 2020). A register tells its value and not what came before it, so
- * the order of writes is known in part: the first value is older than all, whoever read a value and wrote
- * there wrote the next one, and what somebody had written or read is older than what was written after
- * that, by the clock or by the same process. Every cycle is certain; only where each order of writes is known whole (`isWhole`) does no cycle mean an order.
+ * Analyses read-write register transactions (Elle §6, VLDB 2020). Reads do not reveal earlier values, so the
+ * version order is partial: the initial value comes first, a read followed by a write in one transaction orders
+ * two versions, and so do real time and process order. Every cycle found is real, but an acyclic graph implies a
+ * valid order only if the version order is total (`isWhole`).
  */
 import { firstUnder } from '../../history/recorded.ts';
-import type { Found } from './list-append.ts';
-import { KIND, Row } from './graph.ts';
+import type { FoundAnomaly } from './list-append.ts';
+import { KIND, RangeEdges } from './graph.ts';
 import type { DependencyGraph } from './graph.ts';
-import { nameOf } from '../steps.ts';
-import type { Transaction } from '../steps.ts';
+import { valueKeyOf } from '../steps.ts';
+import type { RecordedTransaction } from '../steps.ts';
 
 const NOBODY = -1;
 
 interface Version {
   readonly by: number;
-  /** Its transaction replaced it by no other. */
+  /** True if this is its transaction's last write to the register. */
   isLast: boolean;
-  /** Another write made the same value: a read does not tell whose it saw. */
+  /** True if the same value was written again, which makes its writer ambiguous. */
   isTwice: boolean;
-  /** Who read it as others had left it, */
+  /** Transactions whose first access to the register read this version. */
   readonly readers: number[];
-  /** and who of them wrote there. */
+  /** The readers that also wrote the register. */
   readonly updaters: number[];
 }
 
 interface Register {
   readonly versions: Map<unknown, Version>;
-  /** Values that were read and never written: if anything, they were there before every write. */
+  /** Values that were read but never written. They are ordered before every write. */
   readonly unwritten: Map<unknown, Version>;
-  /** Who wrote there and certainly did. */
+  /** Transactions known to have committed a write to this register. */
   writers: number[];
 }
 
-export class Registers {
-  readonly found: Found[] = [];
+export class RwRegisters {
+  readonly found: FoundAnomaly[] = [];
   readonly happened: Uint8Array;
   isWhole = true;
-  /** Versions that several wrote, by record and value. */
+  /** Versions written more than once, as JSON of [key, value]. */
   readonly twice = new Set<string>();
-  private readonly transactions: readonly Transaction[];
+  private readonly transactions: readonly RecordedTransaction[];
   private readonly init: unknown;
   private readonly registers = new Map<string, Register>();
 
-  constructor(transactions: readonly Transaction[], init: unknown) {
+  constructor(transactions: readonly RecordedTransaction[], init: unknown) {
     this.transactions = transactions;
     this.init = init;
     this.happened = Uint8Array.from(transactions, ({ type }) => (type === 'ok' ? 1 : 0));
@@ -56,7 +56,7 @@ export class Registers {
     let register = this.registers.get(key);
     if (!register) {
       const first = firstUnder(this.init, key) ?? null;
-      const versions = new Map([[nameOf(first), versionBy(NOBODY)]]);
+      const versions = new Map([[valueKeyOf(first), versionBy(NOBODY)]]);
       this.registers.set(key, (register = { versions, unwritten: new Map(), writers: [] }));
     }
     return register;
@@ -69,12 +69,12 @@ export class Registers {
       const { versions } = this.registerOf(key);
       const before = last.get(key);
       if (before) before.isLast = false;
-      const same = versions.get(nameOf(value));
+      const same = versions.get(valueKeyOf(value));
       if (same) {
         same.isTwice = true;
         this.twice.add(JSON.stringify([key, value]));
-      } else versions.set(nameOf(value), versionBy(by));
-      last.set(key, versions.get(nameOf(value))!);
+      } else versions.set(valueKeyOf(value), versionBy(by));
+      last.set(key, versions.get(valueKeyOf(value))!);
     }
   }
 
@@ -84,7 +84,7 @@ export class Registers {
       this.transactions[by]!.steps.filter(({ f }) => f === 'w').map(({ key }) => key),
     );
     for (const { f, key, value } of this.transactions[by]!.steps) {
-      const name = nameOf(value);
+      const name = valueKeyOf(value);
       const before = known.has(key) ? known.get(key) : undefined;
       if (f === 'r' && before === undefined) {
         const version = this.versionRead(by, key, name);
@@ -98,7 +98,7 @@ export class Registers {
     }
   }
 
-  /** What others had left and was read; null: it tells of nobody, or could not be. */
+  /** The version that a read returned. Null if it is ambiguous, aborted or the reader's own later write. */
   private versionRead(by: number, key: string, name: unknown): Version | null {
     const { versions, unwritten } = this.registerOf(key);
     const version = versions.get(name);
@@ -130,7 +130,7 @@ export class Registers {
     register.writers = [...writers].toSorted(
       (a, b) => this.transactions[a]!.call - this.transactions[b]!.call,
     );
-    // Each wrote the next of what it had read; only the very first may not have looked.
+    // The version order is total only if every writer, except possibly the first, read before writing.
     const [first, ...others] = [...register.versions.values()];
     const updates = others.flatMap(({ updaters }) => updaters).length + first!.updaters.length;
     const blind = writers.size - updates;
@@ -140,7 +140,7 @@ export class Registers {
 
   depend(graph: DependencyGraph, isTimed: boolean): void {
     for (const { versions, unwritten, writers } of this.registers.values()) {
-      const row = new Row(graph, writers);
+      const row = new RangeEdges(graph, writers);
       const byProcess = new Map<number | string, number[]>();
       for (const writer of writers) {
         const { process } = this.transactions[writer]!;
@@ -153,7 +153,7 @@ export class Registers {
           for (const reader of readers) row.follow(reader, KIND.rw);
           continue;
         }
-        const next = new Row(graph, updaters);
+        const next = new RangeEdges(graph, updaters);
         next.follow(by, KIND.ww);
         const known = readers.reduce(
           (first, reader) => Math.min(first, this.transactions[reader]!.end),
@@ -162,7 +162,7 @@ export class Registers {
         const later = isTimed
           ? this.firstAfter(writers, Math.max(known, this.transactions[by]!.call + 1))
           : writers.length;
-        const own = new Row(graph, this.overwritersOf(version, byProcess));
+        const own = new RangeEdges(graph, this.overwritersOf(version, byProcess));
         for (const reader of readers) {
           graph.add(by, reader, KIND.wr);
           next.follow(reader, KIND.rw);
@@ -173,7 +173,7 @@ export class Registers {
     }
   }
 
-  /** Of each process that wrote or read a version, its next write to that register. */
+  /** For each process that wrote or read the version, its next write to the same register. */
   private overwritersOf(
     { by, readers }: Version,
     byProcess: ReadonlyMap<number | string, readonly number[]>,
@@ -188,7 +188,7 @@ export class Registers {
     return [...overwriters];
   }
 
-  /** The place of the first that began after a moment. */
+  /** Index of the first of `writers` invoked at or after `moment` (binary search). */
   private firstAfter(writers: readonly number[], moment: number): number {
     let [low, high] = [0, writers.length];
     while (low < high) {

@@ -1,43 +1,42 @@
 /**
- * Eventual and strong eventual consistency. Both are about copies, which a history does not show: where
- * somebody has looked at them, that decides (basis "state"). Else the last answers may: when a key's
- * last write is over and none is pending, all its readers are told one thing in the end. Where they are
- * not, nobody knows what they would have been told later.
+ * Checks eventual and strong eventual consistency, which concern replica state. If the state is available, it
+ * decides (basis "state"). Otherwise final reads can confirm convergence: once a key has no pending writes, all
+ * readers return one version. Differing reads give `unknown`, since they might converge later.
  */
 import type { OperationRecord } from '../../history/history.ts';
 import type { OperationId } from '../../model.ts';
 import type { Verdict } from '../verdict.ts';
 
-/** What whoever can see the copies says of them at the end of a run. */
-export interface Copies {
+/** Summary of the replicas' state at the end of a run. */
+export interface ReplicaConvergence {
   /**
-   * Nothing is cut, held, paused or down, the run is over, and they have had the time to tell each other
-   * what they missed: they owe each other agreement.
+   * True if convergence is required: the run is over, nothing is cut, held, paused or down, and the replicas have
+   * had time to catch up.
    */
   readonly due: boolean;
-  /** All that were up hold the newest version of every key, or what replaced it. */
+  /** True if every live replica holds the newest version of every key, or a successor. */
   readonly converged: boolean;
   /**
-   * Acknowledged writes that a copy had and no copy has, though no newer one replaced them: the same
-   * updates no longer make the same state.
+   * Acknowledged writes that all replicas have lost although no newer write replaced them. These violate strong
+   * eventual consistency.
    */
   readonly forgotten: readonly OperationId[];
 }
 
-export interface Agreement {
+export interface ConvergenceResult {
   readonly verdict: Verdict;
-  /** Writes that copies had to agree on; without copies, last answers that were compared. */
+  /** Number of acknowledged writes or, without replica state, of final reads compared. */
   readonly checked: number;
-  /** Positions of what shows a violation, or of answers that differ. */
+  /** Indices of the operations that show a violation, or of two reads that differ. */
   readonly operations: readonly number[];
 }
 
-export function agreementOfCopies(
+export function convergenceOfReplicas(
   records: readonly OperationRecord[],
-  { due, converged, forgotten }: Copies,
-): Readonly<Record<'eventual' | 'strong-eventual', Agreement>> {
+  { due, converged, forgotten }: ReplicaConvergence,
+): Readonly<Record<'eventual' | 'strong-eventual', ConvergenceResult>> {
   const checked = records.filter(({ op, outcome }) => op.f !== 'read' && outcome === 'ok').length;
-  const eventual: Agreement = {
+  const eventual: ConvergenceResult = {
     verdict: converged ? 'ok' : due ? 'violated' : 'unknown',
     checked,
     operations: [],
@@ -51,20 +50,20 @@ export function agreementOfCopies(
   };
 }
 
-/** The last answer each session had about a key after all its writes; the first two that differ. */
-export function agreementOfAnswers(records: readonly OperationRecord[]): Agreement {
+/** Compares each session's last read of a key after all its writes. Reports the first pair that differs. */
+export function convergenceOfReads(records: readonly OperationRecord[]): ConvergenceResult {
   const written = new Map<string, number>();
   for (const { service, op, outcome, finishedIndex } of records) {
     if (op.f === 'read' || outcome === 'failed') continue;
     const key = `${service}/${op.key}`;
-    // One of unknown outcome may take effect at any later time.
+    // A write of unknown outcome may take effect at any later time.
     const end = outcome === 'ok' || outcome === 'declined' ? finishedIndex : Infinity;
     written.set(key, Math.max(written.get(key) ?? -Infinity, end));
   }
   const last = new Map<string, Map<number, number>>();
   records.forEach(({ service, client, op, outcome, seen, invokedIndex }, at) => {
     const key = `${service}/${op.key}`;
-    // What an update saw does not count: it began before it was over itself.
+    // This also skips updates, which begin before their own write completes.
     if (!seen || outcome === 'failed' || invokedIndex < (written.get(key) ?? -Infinity)) return;
     const sessions = last.get(key) ?? new Map<number, number>();
     last.set(key, sessions.set(client, at));

@@ -1,37 +1,37 @@
-/** Orders as edges with their reasons, and the proof that there is none: a short cycle. */
+/** Graphs of ordering constraints, and the search for a short cycle that proves them unsatisfiable. */
 import type { EdgeWhy } from '../verdict.ts';
 
 /** `from` must come before `to`. */
-export interface Edge {
+export interface OrderEdge {
   readonly from: number;
   readonly to: number;
   readonly why: EdgeWhy;
-  /** `overwrite`, either: who came after `from` and still read what `to` had written, */
+  /** For an `overwrite` edge: an operation that came after `from` but read the value written by `to`. */
   readonly reader?: number;
-  /** or: whose value `from` had read when `to` had not replaced it yet. */
+  /** For an `overwrite` edge: the writer of the value that `from` read and `to` replaced. */
   readonly replaced?: number;
-  /** `overwrite`: it follows from a way, from one to another, along the first of the edges. */
+  /** For an `overwrite` edge: it was inferred from a path `from` to `to` within the first `edges` edges. */
   readonly rests?: { readonly from: number; readonly to: number; readonly edges: number };
 }
 
-/** Edges in the order in which they were found out, and some of them that make a cycle. */
-export interface Contradiction {
-  readonly edges: readonly Edge[];
-  readonly cycle: readonly Edge[];
+/** All edges in order of derivation, and a cycle among them. */
+export interface EdgeCycle {
+  readonly edges: readonly OrderEdge[];
+  readonly cycle: readonly OrderEdge[];
 }
 
-/** From how many places a shorter cycle is looked for. */
+/** Number of start nodes tried when looking for a shorter cycle. */
 const TRIES = 64;
 
-/** Edges by where they begin. */
+/** A directed graph with edges indexed by source node. */
 export class Graph {
   private readonly size: number;
-  private readonly edges: readonly Edge[];
-  /** Of each place, where its edges begin in `list`, which holds their positions. */
+  private readonly edges: readonly OrderEdge[];
+  /** For each node, the offset of its first edge in `list`, which holds indices into `edges`. */
   private readonly first: Int32Array;
   private readonly list: Int32Array;
 
-  constructor(size: number, edges: readonly Edge[]) {
+  constructor(size: number, edges: readonly OrderEdge[]) {
     this.size = size;
     this.edges = edges;
     this.first = new Int32Array(size + 1);
@@ -42,14 +42,14 @@ export class Graph {
     edges.forEach(({ from }, i) => (this.list[next[from]!++] = i));
   }
 
-  each(from: number, visit: (to: number, edge: Edge) => void): void {
+  each(from: number, visit: (to: number, edge: OrderEdge) => void): void {
     for (let i = this.first[from]!; i < this.first[from + 1]!; i++) {
       const edge = this.edges[this.list[i]!]!;
       visit(edge.to, edge);
     }
   }
 
-  /** Each after all that must come before it; what is on a cycle or behind one is missing. */
+  /** Topological order. Nodes on a cycle, or reachable from one, are omitted. */
   sorted(): number[] {
     const waiting = new Int32Array(this.size);
     for (const { to } of this.edges) waiting[to]!++;
@@ -64,42 +64,39 @@ export class Graph {
   }
 }
 
-/**
- * A cycle, as short as the first places it is looked for from allow; null when there is none. What
- * came before everybody is number -1: whoever must come before it makes a cycle alone.
- */
-export function contradictionIn(size: number, edges: readonly Edge[]): Contradiction | null {
+/** Finds a short cycle, or returns null. Node -1 is the initial state, so any edge into it counts as a cycle. */
+export function contradictionIn(size: number, edges: readonly OrderEdge[]): EdgeCycle | null {
   const first = edges.find(({ to }) => to < 0);
   const cycle = first ? [first] : cycleIn(size, edges);
   return cycle && { edges, cycle };
 }
 
-function cycleIn(size: number, edges: readonly Edge[]): readonly Edge[] | null {
+function cycleIn(size: number, edges: readonly OrderEdge[]): readonly OrderEdge[] | null {
   const clear = new Uint8Array(size);
-  const clearSorted = (some: readonly Edge[]): void => {
+  const clearSorted = (some: readonly OrderEdge[]): void => {
     for (const each of new Graph(size, some).sorted()) clear[each] = 1;
   };
-  const isLeft = ({ from, to }: Edge): boolean => !clear[from] && !clear[to];
+  const isLeft = ({ from, to }: OrderEdge): boolean => !clear[from] && !clear[to];
   clearSorted(edges);
-  // What only lies behind a cycle goes, too: nothing that stays is without a way on.
+  // Also remove nodes that are merely reachable from a cycle, so every remaining node has a successor.
   const left = edges.filter(isLeft);
   clearSorted(left.map((edge) => ({ ...edge, from: edge.to, to: edge.from })));
   const core = left.filter(isLeft);
   if (core.length === 0) return null;
   const graph = new Graph(size, core);
-  let shortest = null as readonly Edge[] | null;
+  let shortest = null as readonly OrderEdge[] | null;
   for (const start of [...new Set(core.map(({ from }) => from))].slice(0, TRIES)) {
     shortest = path(graph, start, start, shortest?.length ?? Infinity) ?? shortest;
     if (shortest?.length === 2) break;
   }
   if (shortest) return shortest;
-  // So many lie between two cycles, and on none.
-  const start = returning(graph, core[0]!.from);
+  // All the start nodes tried lie between cycles, not on one.
+  const start = nodeOnCycle(graph, core[0]!.from);
   return path(graph, start, start);
 }
 
-/** Somebody on a cycle: where everybody has a way on, it comes back in the end. */
-function returning(graph: Graph, start: number): number {
+/** Finds a node on a cycle by following edges until one repeats. Every node must have a successor. */
+function nodeOnCycle(graph: Graph, start: number): number {
   const passed = new Set<number>();
   let at = start;
   while (!passed.has(at)) {
@@ -109,14 +106,14 @@ function returning(graph: Graph, start: number): number {
   return at;
 }
 
-/** The shortest way of at least one edge and fewer than `below`, breadth first. */
+/** The shortest path with at least one and fewer than `below` edges (breadth-first), or null. */
 export function path(
   graph: Graph,
   start: number,
   end: number,
   below = Infinity,
-): readonly Edge[] | null {
-  const reached = new Map<number, Edge>();
+): readonly OrderEdge[] | null {
+  const reached = new Map<number, OrderEdge>();
   let front = [start];
   for (let length = 1; length < below && front.length > 0 && !reached.has(end); length++) {
     const further: number[] = [];
@@ -130,12 +127,12 @@ export function path(
     front = further;
   }
   if (!reached.has(end)) return null;
-  const way: Edge[] = [];
+  const route: OrderEdge[] = [];
   let at = end;
   do {
     const edge = reached.get(at)!;
-    way.unshift(edge);
+    route.unshift(edge);
     at = edge.from;
   } while (at !== start);
-  return way;
+  return route;
 }

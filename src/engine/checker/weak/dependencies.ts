@@ -1,29 +1,29 @@
 /**
- * Who read from whom (wr), and who came before whom in a session (so): all that Biswas & Enea
- * (OOPSLA 2019) and Bouajjani et al. (POPL 2017) define the weaker models by. Written values are
- * unique, so a read names its writer; a read of a value that was written twice says nothing, and is
- * counted. What no model allows, such as a value nobody wrote, is found on the way.
+ * Reads-from (wr) and session order (so), the relations by which Biswas & Enea (OOPSLA 2019) and Bouajjani et al.
+ * (POPL 2017) define the weak models. A read's value identifies its writer; reads of values written twice count as
+ * undecided. Also collects reads that no model allows.
  */
-import type { Edge } from './cycle.ts';
-import type { Chains } from './partial-order.ts';
-import type { Held, Transaction } from './transactions.ts';
+import type { OrderEdge } from './cycle.ts';
+import type { SessionChains } from './partial-order.ts';
+import type { Held, WeakModelTransaction } from './transactions.ts';
 
-/** The writer of what was there before anybody wrote. */
+/** Pseudo-transaction that wrote the initial values. */
 export const NOBODY = -1;
 
 /** A read of another transaction's write. */
-export interface Read {
+export interface ExternalRead {
   readonly by: number;
   readonly key: string;
   readonly from: number;
 }
 
-/** A read that cannot be, whatever the order (AWDIT: read consistency). */
-export interface Flaw {
+/** A read that is invalid in any order (AWDIT's "read consistency"). */
+export interface InvalidRead {
   /**
-   * thin-air: nobody wrote it, or the write failed. intermediate: its writer had replaced it within
-   * the same transaction. own: the reader had itself written something else. future: the reader wrote
-   * it itself, afterwards.
+   * - `thin-air`: the value was never written, or its write failed.
+   * - `intermediate`: the writer overwrote the value within the same transaction.
+   * - `own`: the reader had itself written a different value.
+   * - `future`: the reader writes the value itself, later.
    */
   readonly kind: 'thin-air' | 'intermediate' | 'own' | 'future';
   readonly by: number;
@@ -32,7 +32,7 @@ export interface Flaw {
   readonly writer: number | null;
 }
 
-/** The writes of one key in one chain, first to last. */
+/** The transactions of one chain that write a given key, in order. */
 export interface Writes {
   readonly chain: number;
   readonly by: number[];
@@ -40,38 +40,38 @@ export interface Writes {
 
 interface Written {
   readonly by: number;
-  /** No later write of the same transaction replaced it. */
+  /** True unless a later write in the same transaction overwrote this one. */
   final: boolean;
   twice: boolean;
 }
 
-export class Dependencies implements Chains {
+export class SessionDependencies implements SessionChains {
   readonly size: number;
   /**
-   * Sessions as chains of transactions. One of unknown outcome that was read is a chain of its own:
-   * it follows what its session had done, and nothing need follow it.
+   * Sessions as chains of transactions. A transaction of unknown outcome that was read from gets its own chain: it
+   * follows its session's earlier transactions but need not precede the later ones.
    */
   readonly chains: number[][] = [];
-  /** By transaction: its chain (-1: it is no part of the history), its place there, who came before. */
+  /** For each transaction: its chain (-1 if it did not happen), its index there, and its session predecessor. */
   readonly chain: Int32Array;
   readonly place: Int32Array;
   readonly before: Int32Array;
-  /** By transaction of unknown outcome: somebody who read from it, which shows that it happened. */
+  /** For each transaction of unknown outcome, a reader that proves it happened. */
   readonly shownBy: Int32Array;
-  /** By transaction: its reads of others' writes, in order. */
-  readonly reads: (readonly Read[])[] = [];
-  /** By transaction: the keys it wrote. */
+  /** For each transaction, its reads of other transactions' writes, in order. */
+  readonly reads: (readonly ExternalRead[])[] = [];
+  /** For each transaction, the keys it wrote. */
   readonly keys: ReadonlySet<string>[] = [];
   readonly writes = new Map<string, Writes[]>();
-  /** Session order and reads-from: what came before what by all that can be seen. */
-  readonly edges: readonly Edge[];
-  readonly flaws: Flaw[] = [];
-  /** Reads that do not tell whose write they saw. */
+  /** The session-order and reads-from edges. */
+  readonly edges: readonly OrderEdge[];
+  readonly flaws: InvalidRead[] = [];
+  /** Number of reads with an ambiguous writer. */
   undecided = 0;
-  private readonly transactions: readonly Transaction[];
+  private readonly transactions: readonly WeakModelTransaction[];
   private readonly written = new Map<string, Map<Held, Written>>();
 
-  constructor(transactions: readonly Transaction[]) {
+  constructor(transactions: readonly WeakModelTransaction[]) {
     this.transactions = transactions;
     this.size = transactions.length;
     this.chain = new Int32Array(this.size).fill(-1);
@@ -90,7 +90,7 @@ export class Dependencies implements Chains {
       sessions.set(session, by);
       happened.push(by);
     });
-    // Whatever was read did happen, and so did what that one had read.
+    // A transaction that was read from did happen, and so did the ones it read from.
     for (const by of happened) {
       this.reads[by] = this.readsOf(by);
       for (const { from } of this.reads[by]) {
@@ -104,7 +104,7 @@ export class Dependencies implements Chains {
     this.edges = this.visible();
   }
 
-  /** The last transaction among the first `count` of a chain that wrote the key; else NOBODY. */
+  /** The last writer of the key among the first `count` transactions of a chain, or NOBODY. */
   lastWriter({ by: writers }: Writes, count: number): number {
     let low = 0;
     let high = writers.length;
@@ -116,26 +116,26 @@ export class Dependencies implements Chains {
     return low === 0 ? NOBODY : writers[low - 1]!;
   }
 
-  /** Whom it read from, and who shows that it happened where that is not certain. */
+  /** The transactions that `by` read from and, if its outcome is unknown, the reader that confirms it. */
   around(by: number): readonly number[] {
     const writers = this.reads[by]!.map(({ from }) => from);
     return [...writers, this.shownBy[by]!].filter((each) => each !== NOBODY);
   }
 
-  /** Who was over before whom began: each pair, so for a few of them only. */
-  inTime(): Edge[] {
+  /** All real-time edges. Quadratic, so only for small histories. */
+  inTime(): OrderEdge[] {
     const there = this.transactions
       .map(({ call = 0, end = Infinity }, at) => ({ call, end, at }))
       .filter(({ at }) => this.chain[at] !== -1);
     return there.flatMap(({ end, at: from }) =>
       there
         .filter(({ call }) => end < call)
-        .map(({ at: to }): Edge => ({ from, to, why: 'real-time' })),
+        .map(({ at: to }): OrderEdge => ({ from, to, why: 'real-time' })),
     );
   }
 
-  private visible(): Edge[] {
-    const edges: Edge[] = [];
+  private visible(): OrderEdge[] {
+    const edges: OrderEdge[] = [];
     this.reads.forEach((reads, to) => {
       if (this.chain[to] === -1) return;
       for (const { from } of reads)
@@ -171,16 +171,16 @@ export class Dependencies implements Chains {
     this.keys.push(new Set(last.keys()));
   }
 
-  private readsOf(by: number): Read[] {
+  private readsOf(by: number): ExternalRead[] {
     const own = new Map<string, Held>();
-    const reads: Read[] = [];
+    const reads: ExternalRead[] = [];
     for (const { f, key, value } of this.transactions[by]!.accesses) {
       if (f === 'write') {
         own.set(key, value);
         continue;
       }
       const write = this.written.get(key)?.get(value);
-      const flaw = (kind: Flaw['kind']): void => {
+      const flaw = (kind: InvalidRead['kind']): void => {
         this.flaws.push({ kind, by, key, value, writer: write?.by ?? null });
       };
       if (own.has(key)) {

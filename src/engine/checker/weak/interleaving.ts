@@ -1,21 +1,19 @@
 /**
- * Sequential consistency (Lamport 1979) by search: one order of all operations that keeps each
- * session's own and in which every read returns the latest write. NP-complete (Gibbons & Korach 1997),
- * so the search has a budget. It never looks at one key alone: two keys that each have an order need
- * not have one together.
+ * Searches for a sequentially consistent order (Lamport 1979): one that respects each session's order and in which
+ * every read returns the latest write. NP-complete (Gibbons & Korach 1997), so the search has a budget. The
+ * property is not local, so keys cannot be checked separately.
  *
- * Written values are unique, so a write may only replace a value that nobody is still going to read.
- * What remains possible therefore depends on how far each session is, and on nothing else: that is
- * all that needs remembering of what has failed. A read that can be placed is placed at once; it
- * stands in nobody's way.
+ * Written values are unique, so a write may only replace a value with no remaining readers. The search state is
+ * therefore just each session's progress, which is all that is memoized. Placeable reads are placed at once, since
+ * they block nothing.
  */
 import { Graph } from './cycle.ts';
-import type { Edge } from './cycle.ts';
+import type { OrderEdge } from './cycle.ts';
 import { NOBODY } from './dependencies.ts';
-import type { Dependencies } from './dependencies.ts';
+import type { SessionDependencies } from './dependencies.ts';
 
-/** Where the search may still turn: what it can place next, and how much it had placed by then. */
-interface Turn {
+/** A backtracking point: the number of placed operations and the writes that could go next. */
+interface ChoicePoint {
   readonly placed: number;
   readonly choices: readonly number[];
   next: number;
@@ -23,21 +21,21 @@ interface Turn {
 
 export class Interleaving {
   steps = 0;
-  private readonly dependencies: Dependencies;
+  private readonly dependencies: SessionDependencies;
   private readonly after: Graph;
-  /** By operation: how many that must come before it are not placed yet. */
+  /** For each operation, the number of its predecessors not yet placed. */
   private readonly waitsFor: Int32Array;
-  /** How many of each chain are placed. */
+  /** Number of placed operations in each chain. */
   private readonly at: Int32Array;
   private readonly placed: number[] = [];
-  /** By writer and key: who still has to read it. The first value of a key has writer -1. */
+  /** Number of unplaced readers, by writer and key. A key's initial value has writer -1. */
   private readonly readers = new Map<string, number>();
-  /** By key: its writers so far, the current one last. */
+  /** For each key, the writers placed so far, the current one last. */
   private readonly current = new Map<string, number[]>();
   private readonly failed = new Set<string>();
 
-  /** `edges`: what is known to come before what, as writers before their readers; no cycle. */
-  constructor(dependencies: Dependencies, edges: readonly Edge[]) {
+  /** `edges` are the known ordering constraints, including reads-from, and must be acyclic. */
+  constructor(dependencies: SessionDependencies, edges: readonly OrderEdge[]) {
     this.dependencies = dependencies;
     this.after = new Graph(dependencies.size, edges);
     this.waitsFor = new Int32Array(dependencies.size);
@@ -46,25 +44,25 @@ export class Interleaving {
     for (const { from, key } of dependencies.reads.flat()) this.count(from, key, 1);
   }
 
-  /** Whether there is an order; null when the budget, in operations placed, ended first. */
+  /** Returns whether an order exists, or null if `budget` placements were not enough to decide. */
   search(budget: number): boolean | null {
     const { chains } = this.dependencies;
     const total = chains.reduce((sum, { length }) => sum + length, 0);
-    const turns: Turn[] = [];
+    const turns: ChoicePoint[] = [];
     for (;;) {
       const choices = this.advance();
       if (this.placed.length === total) return true;
       if (this.steps > budget) return null;
       const known = this.failed.size > 0 && this.failed.has(this.at.join());
       if (!known) turns.push({ placed: this.placed.length, choices, next: 0 });
-      if (!this.turn(turns)) return false;
+      if (!this.tryNextChoice(turns)) return false;
     }
   }
 
-  /** Goes back to the last choice that is left, and takes it. */
-  private turn(turns: Turn[]): boolean {
+  /** Backtracks to the latest untried choice and places it. Returns false if none is left. */
+  private tryNextChoice(turns: ChoicePoint[]): boolean {
     for (let turn = turns.at(-1); turn; turn = turns.at(-1)) {
-      while (this.placed.length > turn.placed) this.takeBack();
+      while (this.placed.length > turn.placed) this.backtrack();
       const choice = turn.choices[turn.next++];
       if (choice !== undefined) {
         this.place(choice);
@@ -76,7 +74,7 @@ export class Interleaving {
     return false;
   }
 
-  /** Places every read that can be; returns the writes that can, the earliest recorded first. */
+  /** Places all placeable reads, then returns the placeable writes in history order. */
   private advance(): number[] {
     const { chains, keys } = this.dependencies;
     for (;;) {
@@ -93,12 +91,12 @@ export class Interleaving {
           this.place(next);
         }
       });
-      // A read that was placed may be what a write of an earlier chain had waited for.
+      // Repeat until nothing changes: a placed read may unblock a write in an earlier chain.
       if (this.placed.length === before) return writes.sort((a, b) => a - b);
     }
   }
 
-  /** What a read returned is there: its writer came before, and nobody replaces what is still to be read. */
+  /** True if all predecessors of `next` are placed and it overwrites no value that still has readers. */
   private fits(next: number): boolean {
     if (this.waitsFor[next]! > 0) return false;
     const { reads, keys } = this.dependencies;
@@ -128,7 +126,7 @@ export class Interleaving {
     }
   }
 
-  private takeBack(): void {
+  private backtrack(): void {
     const { reads, keys, chain } = this.dependencies;
     const last = this.placed.pop()!;
     this.at[chain[last]!]!--;

@@ -1,47 +1,46 @@
 /**
- * Read committed, read atomic and causal consistency of transactions, as Biswas & Enea (OOPSLA 2019)
- * define them and AWDIT (PLDI 2025) checks them: some order of all commits extends session order and
- * reads-from, and whenever t3 reads x from t1 though it had to see t2, which wrote x too, t2 came
- * before t1. The levels differ in whom t3 had to see:
+ * Read committed, read atomic and causal consistency as defined by Biswas & Enea (OOPSLA 2019) and checked by
+ * AWDIT (PLDI 2025). Some commit order must extend session order and reads-from, and if t3 reads x from t1 while
+ * t2, which also wrote x, is visible to t3, then t2 precedes t1. The levels differ in what is visible to t3:
+ * - read committed: transactions it read from earlier in the same transaction
+ * - read atomic: all transactions it read from, and its session's earlier ones
+ * - causal convergence: everything that happened before it
+ * - weak causality: the same, but per read, with no common commit order
  *
- *   read committed       whom it had read from earlier in the same transaction
- *   read atomic          whom it read from at all, and whatever its own session had done before
- *   causal convergence   everything that happened before it
- *   weak causality       the same, but each read by itself: there need be no order common to all
- *
- * So each level is a set of forced edges, and holds if these, session order and reads-from have no
- * cycle. (Causal: AWDIT's CC; for single operations CCv, and the weak one CC, of POPL 2017.)
+ * A level holds if its forced edges, session order and reads-from are acyclic. Causal convergence is AWDIT's CC;
+ * for single operations the last two are CCv and CC of POPL 2017.
  */
 import { contradictionIn } from './cycle.ts';
-import type { Contradiction, Edge } from './cycle.ts';
+import type { EdgeCycle, OrderEdge } from './cycle.ts';
 import { NOBODY } from './dependencies.ts';
-import type { Dependencies, Read } from './dependencies.ts';
+import type { SessionDependencies, ExternalRead } from './dependencies.ts';
 import { PartialOrder } from './partial-order.ts';
 
-export type Level = 'read-committed' | 'read-atomic' | 'causal-convergence' | 'weak-causal';
+export type WeakIsolationLevel =
+  'read-committed' | 'read-atomic' | 'causal-convergence' | 'weak-causal';
 
-/** `seen` had to be seen by a read that returned another's write. */
-type Force = (seen: number, read: Read) => void;
+/** Reports that transaction `seen` wrote the read's key and was visible to `read`. */
+type Force = (seen: number, read: ExternalRead) => void;
 
-/** What happened before what: the order that the levels below are judged by. */
-export function causality(dependencies: Dependencies): PartialOrder {
+/** The happens-before order: the transitive closure of session order and reads-from. */
+export function causality(dependencies: SessionDependencies): PartialOrder {
   return new PartialOrder(dependencies.size, dependencies, dependencies.edges);
 }
 
-/** Edges with a cycle that no order of commits survives, or null. */
+/** Returns a cycle that rules out every commit order at `level`, or null if the level holds. */
 export function contradictionAt(
-  level: Level,
-  dependencies: Dependencies,
+  level: WeakIsolationLevel,
+  dependencies: SessionDependencies,
   order = causality(dependencies),
-): Contradiction | null {
+): EdgeCycle | null {
   const { size, reads, edges } = dependencies;
   if (order.contradiction) return order.contradiction;
-  const forced: Edge[] = [];
+  const forced: OrderEdge[] = [];
   const force: Force = (seen, { from, by }) => {
     if (seen === from) return;
-    const isNews =
+    const isNew =
       level === 'weak-causal' ? order.precedes(from, seen) : !order.precedes(seen, from);
-    if (from === NOBODY || isNews) forced.push(overwritten(seen, from, by, edges.length));
+    if (from === NOBODY || isNew) forced.push(overwritten(seen, from, by, edges.length));
   };
   for (const mine of reads) {
     if (mine.length === 0) continue;
@@ -53,15 +52,24 @@ export function contradictionAt(
   return contradictionIn(size, [...edges, ...forced]);
 }
 
-/** `seen` came before `reader`, who read what `writer` wrote: that must have been later. */
-export function overwritten(seen: number, writer: number, reader: number, edges: number): Edge {
+/** The edge `seen` -> `writer`, forced because `seen` precedes `reader`, which read `writer`'s value. */
+export function overwritten(
+  seen: number,
+  writer: number,
+  reader: number,
+  edges: number,
+): OrderEdge {
   const rests = { from: seen, to: reader, edges };
   return { from: seen, to: writer, why: 'overwrite', reader, rests };
 }
 
-/** Backwards, with the next read of each key: one of the same writer forces what follows it itself. */
-function committed({ keys }: Dependencies, reads: readonly Read[], force: Force): void {
-  const later = new Map<string, Read>();
+/** Forces the read committed edges. Scans backwards; each key's next read suffices, as it forces the later ones. */
+function committed(
+  { keys }: SessionDependencies,
+  reads: readonly ExternalRead[],
+  force: Force,
+): void {
+  const later = new Map<string, ExternalRead>();
   for (const read of reads.toReversed()) {
     if (read.from !== NOBODY) {
       for (const key of shared(keys[read.from]!, later)) force(read.from, later.get(key)!);
@@ -70,10 +78,14 @@ function committed({ keys }: Dependencies, reads: readonly Read[], force: Force)
   }
 }
 
-function atomic(dependencies: Dependencies, reads: readonly Read[], force: Force): void {
+function atomic(
+  dependencies: SessionDependencies,
+  reads: readonly ExternalRead[],
+  force: Force,
+): void {
   const { before, chain, place, keys, writes } = dependencies;
   const last = before[reads[0]!.by]!;
-  const byKey = new Map<string, Read[]>();
+  const byKey = new Map<string, ExternalRead[]>();
   for (const read of reads) {
     const same = byKey.get(read.key);
     if (same) same.push(read);
@@ -91,11 +103,11 @@ function atomic(dependencies: Dependencies, reads: readonly Read[], force: Force
   }
 }
 
-/** Of each chain the last writer of the key is enough: the others came before it. */
+/** Forces the causal edges. Each chain's last visible writer suffices, as the others precede it. */
 function causal(
-  dependencies: Dependencies,
+  dependencies: SessionDependencies,
   order: PartialOrder,
-  reads: readonly Read[],
+  reads: readonly ExternalRead[],
   force: Force,
 ): void {
   for (const read of reads) {
@@ -106,7 +118,7 @@ function causal(
   }
 }
 
-/** Keys that are in both, in the time of the smaller. */
+/** The keys present in both, iterating over the smaller collection. */
 function shared(set: ReadonlySet<string>, map: ReadonlyMap<string, unknown>): string[] {
   return set.size < map.size
     ? [...set].filter((key) => map.has(key))

@@ -1,11 +1,11 @@
-/** What is said of a history under one model: kind and parameters, never a sentence. */
+/** The verdict on a history under one consistency model. */
 import type { Verdict } from '../verdict.ts';
-import type { Proof } from './proof.ts';
+import type { ModelProof } from './proof.ts';
 
-export interface Judged {
-  /** Unknown is never a yes; `why` says what stood in the way. */
+export interface ModelVerdict {
+  /** `unknown` must not be treated as `ok`; `why` gives the reason. */
   readonly verdict: Verdict;
-  /** undecided: some reads do not tell whose write they saw. budget: the search ended first. */
+  /** `undecided`: some reads have an ambiguous writer. `budget`: the search ran out of steps. */
   readonly why: 'undecided' | 'budget' | null;
-  readonly proof: Proof | null;
+  readonly proof: ModelProof | null;
 }

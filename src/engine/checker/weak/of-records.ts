@@ -1,14 +1,13 @@
 /**
- * The history of a run as transactions, one for each operation and in the same places. A session is a
- * client; written values are the ids of their operations. What failed, and what never said what it saw,
- * is a transaction without a word.
+ * Converts a run's history to one transaction per operation, at the same indices. Sessions are clients and written
+ * values are operation ids. Failed operations and unanswered reads become empty transactions.
  */
 import type { OperationRecord } from '../../history/history.ts';
 import { INITIAL } from '../../model.ts';
 import type { VersionId } from '../../model.ts';
-import type { Access, Held, Transaction } from './transactions.ts';
+import type { TransactionAccess, Held, WeakModelTransaction } from './transactions.ts';
 
-export function transactionsOfRecords(records: readonly OperationRecord[]): Transaction[] {
+export function transactionsOfRecords(records: readonly OperationRecord[]): WeakModelTransaction[] {
   return records.map((record) => {
     const { client: session, outcome, invokedIndex: call, finishedIndex } = record;
     const certain = outcome === 'ok' || outcome === 'declined';
@@ -17,15 +16,21 @@ export function transactionsOfRecords(records: readonly OperationRecord[]): Tran
   });
 }
 
-function accessesOf({ id, op, service, outcome, seen }: OperationRecord): readonly Access[] {
+function accessesOf({
+  id,
+  op,
+  service,
+  outcome,
+  seen,
+}: OperationRecord): readonly TransactionAccess[] {
   const key = `${service}/${op.key}`;
-  const read = (value: VersionId): Access => ({ f: 'read', key, value: held(value) });
-  const write: Access = { f: 'write', key, value: id };
+  const read = (value: VersionId): TransactionAccess => ({ f: 'read', key, value: held(value) });
+  const write: TransactionAccess = { f: 'write', key, value: id };
   switch (outcome) {
     case 'failed':
       return [];
     case 'declined':
-      // "No" asserts what it was said about; a declined cas only says what was not there.
+      // A declined update reads the version it saw; a declined CAS only shows which version was not current.
       return seen && op.f !== 'cas' ? [read(seen.id)] : [];
     case 'ok':
       if (op.f === 'cas') return [read(op.expected), write];
@@ -33,7 +38,7 @@ function accessesOf({ id, op, service, outcome, seen }: OperationRecord): readon
     case 'unknown':
     case null:
       if (op.f === 'read') return [];
-      // A cas that took effect did so on what it expected; an update, on whatever was there.
+      // If a CAS took effect, it saw its expected version; what an update saw is unknown.
       return op.f === 'cas' ? [read(op.expected), write] : [write];
   }
 }

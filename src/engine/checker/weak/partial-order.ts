@@ -1,20 +1,20 @@
 /**
- * A partial order given by edges, with one vector clock per member: how many of each chain come
- * before it. Where the edges contradict each other there are no clocks, but a cycle.
+ * A partial order built from edges, with a vector clock per node that counts its predecessors in each chain. If
+ * the edges have a cycle, that is stored instead of the clocks.
  */
 import { Graph, contradictionIn } from './cycle.ts';
-import type { Contradiction, Edge } from './cycle.ts';
+import type { EdgeCycle, OrderEdge } from './cycle.ts';
 
 export class PartialOrder {
-  /** Edges that cannot all be; null when the order is one. */
-  readonly contradiction: Contradiction | null;
+  /** A cycle among the edges; null if they form a valid order. */
+  readonly contradiction: EdgeCycle | null;
   private readonly width: number;
   private readonly clocks: Int32Array;
   private readonly chain: Int32Array;
   private readonly place: Int32Array;
 
-  /** The members of a chain follow each other by edges as well. */
-  constructor(size: number, { chains, chain, place }: Chains, edges: readonly Edge[]) {
+  /** `edges` must also link the consecutive members of each chain. */
+  constructor(size: number, { chains, chain, place }: SessionChains, edges: readonly OrderEdge[]) {
     const graph = new Graph(size, edges);
     const order = graph.sorted();
     this.chain = chain;
@@ -26,12 +26,12 @@ export class PartialOrder {
     for (const from of order) graph.each(from, (to) => this.join(to, from));
   }
 
-  /** How many of a chain come before it. */
+  /** Number of members of `chain` that precede `by`. */
   known(by: number, chain: number): number {
     return this.clocks[by * this.width + chain]!;
   }
 
-  /** How many of each chain come before it; not to be written to. */
+  /** The vector clock of `by`. This is a view of internal storage; do not modify it. */
   clockOf(by: number): Int32Array {
     return this.clocks.subarray(by * this.width, (by + 1) * this.width);
   }
@@ -52,8 +52,8 @@ export class PartialOrder {
   }
 }
 
-/** Members that follow each other, and where each of them is; -1: it is in none. */
-export interface Chains {
+/** Totally ordered chains of nodes, with each node's chain (-1 for none) and index within it. */
+export interface SessionChains {
   readonly chains: readonly (readonly number[])[];
   readonly chain: Int32Array;
   readonly place: Int32Array;

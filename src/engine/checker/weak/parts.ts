@@ -1,11 +1,11 @@
 /**
- * Sessions that share no key, not even through others, know nothing of each other: each such part of
- * a history may be judged alone, whatever the model. Single keys may not.
+ * Splits a history into groups of sessions that share no key, even transitively. Each group can be checked
+ * separately under any model; single keys cannot.
  */
-import type { Transaction } from './transactions.ts';
+import type { WeakModelTransaction } from './transactions.ts';
 
-/** Positions of the transactions of each part, in order. */
-export function partsOf(transactions: readonly Transaction[]): number[][] {
+/** The transaction indices of each independent part, in order. */
+export function independentPartsOf(transactions: readonly WeakModelTransaction[]): number[][] {
   const parent = new Map<number | string, number | string>();
   const root = (of: number | string): number | string => {
     let at = of;

@@ -1,87 +1,83 @@
 /**
- * From a contradiction to its proof: the few transactions that have none of the orders their model
- * asks for, and why each must come before the next. First whatever the cycle rests on;
- * then one after the other is left out while the rest still contradicts itself.
+ * Turns a cycle into a small proof: takes the transactions that the cycle depends on, then drops transactions for
+ * as long as the rest still violates the model.
  */
 import { Graph, path } from './cycle.ts';
-import type { Contradiction, Edge } from './cycle.ts';
-import { Dependencies, NOBODY } from './dependencies.ts';
-import type { Flaw } from './dependencies.ts';
-import type { Held, Transaction } from './transactions.ts';
+import type { EdgeCycle, OrderEdge } from './cycle.ts';
+import { SessionDependencies, NOBODY } from './dependencies.ts';
+import type { InvalidRead } from './dependencies.ts';
+import type { Held, WeakModelTransaction } from './transactions.ts';
 
-/** Judges a history of which only some transactions are left. */
-export type Judge = (dependencies: Dependencies) => Contradiction | null;
+/** Checks a subset of a history and returns a cycle, or null if the model holds. */
+export type SubsetCheck = (dependencies: SessionDependencies) => EdgeCycle | null;
 
-/** Numbers are positions among the history's transactions. */
-export interface Proof {
-  /**
-   * cycle: each must come before the next. search: every order was tried. Else a read that no order
-   * explains.
-   */
-  readonly kind: 'cycle' | 'search' | Flaw['kind'];
+/** Proof that a history violates a consistency model. Numbers are transaction indices. */
+export interface ModelProof {
+  /** `cycle`: an ordering cycle. `search`: an exhaustive search failed. Otherwise, the kind of invalid read. */
+  readonly kind: 'cycle' | 'search' | InvalidRead['kind'];
   readonly operations: readonly number[];
-  /** The operation whose answer is at odds with the rest. */
+  /** The operation whose result conflicts with the rest. */
   readonly blame: number;
-  /** From each to the next and back to the first; -1 is what was there before anybody wrote. */
-  readonly cycle: readonly Edge[];
-  /** Why whoever read what `overwrite` says had been replaced came after its replacement. */
-  readonly support: readonly Edge[];
+  /** The edges of the cycle, in order. Node -1 is the initial state. */
+  readonly cycle: readonly OrderEdge[];
+  /** The edges from which the cycle's `overwrite` edges were inferred. */
+  readonly support: readonly OrderEdge[];
 }
 
 /**
- * How many transactions are judged again, all attempts together, to leave some out. A cycle takes a
- * few hundred; where every order was tried the whole history is the proof to begin with.
+ * Budget for shrinking a proof, in transactions rechecked over all attempts. A cycle needs a few hundred; after an
+ * exhaustive search, shrinking starts from the whole history.
  */
-const PATIENCE = 1_000_000;
+const SHRINK_BUDGET = 1_000_000;
 
-/** A read that cannot be. */
-export function proofOfFlaw({ kind, by, writer }: Flaw): Proof {
+/** Builds the proof for an invalid read. */
+export function proofOfFlaw({ kind, by, writer }: InvalidRead): ModelProof {
   const operations = writer === null || writer === by ? [by] : [by, writer].toSorted(ascending);
   return { kind, operations, blame: by, cycle: [], support: [] };
 }
 
 export function proofOf(
-  transactions: readonly Transaction[],
-  contradiction: Contradiction,
-  judge: Judge,
-): Proof {
+  transactions: readonly WeakModelTransaction[],
+  contradiction: EdgeCycle,
+  judge: SubsetCheck,
+): ModelProof {
   let members = membersOf(transactions, contradiction);
-  let found: Contradiction | null = null;
-  // Many at once as long as that works; the latest first, since what came early explains best.
+  let found: EdgeCycle | null = null;
+  // Drop large spans first, starting from the end, because early transactions explain best.
   let work = 0;
   for (let span = members.length >> 1; span > 0; span >>= 1) {
-    for (let end = members.length; end > 0 && work < PATIENCE; end -= span) {
+    for (let end = members.length; end > 0 && work < SHRINK_BUDGET; end -= span) {
       work += members.length;
       const fewer = members.filter((_, i) => i < end - span || i >= end);
-      const still = judge(new Dependencies(only(transactions, fewer)));
+      const still = judge(new SessionDependencies(subHistory(transactions, fewer)));
       if (!still) continue;
       members = fewer;
       found = still;
     }
   }
-  const left = only(transactions, members);
-  // Where even the first of them took a longer search than these, nothing more is known.
-  found ??= judge(new Dependencies(left)) ?? { edges: [], cycle: [] };
+  const left = subHistory(transactions, members);
+  // If the smaller search budget cannot reproduce the violation, report it without a cycle.
+  found ??= judge(new SessionDependencies(left)) ?? { edges: [], cycle: [] };
   const { cycle, support } = unfolded(left, found);
   const readers = cycle.flatMap(({ why, from, to, reader }) => {
     if (why === 'overwrite') return [reader ?? from];
     return why === 'reads-from' ? [to] : [];
   });
-  const proof: Proof = {
+  const proof: ModelProof = {
     kind: cycle.length > 0 ? 'cycle' : 'search',
     operations: members.map((_, place) => place),
     blame: Math.max(...readers, cycle.length > 0 ? 0 : members.length - 1),
     cycle,
     support,
   };
-  return renamed(proof, members);
+  return reindexProof(proof, members);
 }
 
-/** The history of some transactions alone: without the reads of what the others wrote. */
-export function only(
-  transactions: readonly Transaction[],
+/** Restricts a history to `members`, dropping reads of values written by other transactions. */
+export function subHistory(
+  transactions: readonly WeakModelTransaction[],
   members: readonly number[],
-): Transaction[] {
+): WeakModelTransaction[] {
   const written = new Map<string, Set<Held>>();
   for (const member of members) {
     for (const { f, key, value } of transactions[member]!.accesses) {
@@ -100,10 +96,10 @@ export function only(
   });
 }
 
-/** The same, where the history was a part of another: `names` are the positions there. */
-export function renamed(proof: Proof, names: readonly number[]): Proof {
+/** Maps a proof about a sub-history to the full history. `names` holds the full history's indices. */
+export function reindexProof(proof: ModelProof, names: readonly number[]): ModelProof {
   const name = (place: number): number => names[place] ?? NOBODY;
-  const edge = ({ from, to, why, reader, replaced }: Edge): Edge => ({
+  const edge = ({ from, to, why, reader, replaced }: OrderEdge): OrderEdge => ({
     from: name(from),
     to: name(to),
     why,
@@ -119,7 +115,7 @@ export function renamed(proof: Proof, names: readonly number[]): Proof {
   };
 }
 
-function membersOf(all: readonly Transaction[], contradiction: Contradiction): number[] {
+function membersOf(all: readonly WeakModelTransaction[], contradiction: EdgeCycle): number[] {
   if (contradiction.cycle.length === 0) return all.map((_, i) => i);
   const { cycle, support } = unfolded(all, contradiction);
   const members = new Set<number>();
@@ -131,14 +127,14 @@ function membersOf(all: readonly Transaction[], contradiction: Contradiction): n
 }
 
 /**
- * The cycle, and what it rests on: the ways that its overwrites follow from, which may rest on further
- * ones, and who shows of an unknown transaction that it happened.
+ * Returns the cycle and its support: the paths behind its overwrite edges, recursively, and the reads that confirm
+ * transactions of unknown outcome.
  */
 function unfolded(
-  all: readonly Transaction[],
-  { edges, cycle }: Contradiction,
-): { readonly cycle: readonly Edge[]; readonly support: readonly Edge[] } {
-  const { shownBy } = new Dependencies(all);
+  all: readonly WeakModelTransaction[],
+  { edges, cycle }: EdgeCycle,
+): { readonly cycle: readonly OrderEdge[]; readonly support: readonly OrderEdge[] } {
+  const { shownBy } = new SessionDependencies(all);
   const graphs = new Map<number, Graph>();
   const needed = new Set(cycle);
   const shown = new Set<number>();
@@ -158,9 +154,9 @@ function unfolded(
   return { cycle, support: without(needed, cycle) };
 }
 
-/** Each edge once, and none that the cycle has. */
-function without(edges: Iterable<Edge>, cycle: readonly Edge[]): readonly Edge[] {
-  const name = ({ from, to, why }: Edge): string => `${from} ${to} ${why}`;
+/** The distinct edges that are not part of `cycle`. */
+function without(edges: Iterable<OrderEdge>, cycle: readonly OrderEdge[]): readonly OrderEdge[] {
+  const name = ({ from, to, why }: OrderEdge): string => `${from} ${to} ${why}`;
   const left = new Map([...edges].map((edge) => [name(edge), edge]));
   for (const edge of cycle) left.delete(name(edge));
   return [...left.values()];

@@ -1,25 +1,22 @@
-/**
- * Bounded staleness, and how much went on at once. Staleness is measured as everywhere (staleness.ts):
- * by values and real time.
- */
+/** Checks bounded staleness (as measured by staleness.ts) and counts concurrent operations. */
 import type { HistoryEvent, OperationRecord } from '../../history/history.ts';
 import { INITIAL } from '../../model.ts';
 import type { Micros, OperationId } from '../../model.ts';
 import { StalenessMeter } from '../staleness.ts';
 import type { Staleness } from '../staleness.ts';
-import type { Proof } from './proof.ts';
+import type { ModelProof } from './proof.ts';
 
-/** How far a read may lag: so many acknowledged writes, and so long after the first of them. */
+/** Staleness limits for a read: `k` missed writes, and time `t` since the first was acknowledged. */
 export interface Bounds {
   readonly k: number;
   readonly t: Micros;
 }
 
 export interface Recency {
-  /** Reads that were measured, and the worst of them. */
+  /** Number of reads measured, and their maximum staleness. */
   readonly reads: number;
   readonly worst: Staleness;
-  /** The first read beyond the bounds. */
+  /** The first read that exceeds the bounds, or null. */
   readonly first: OperationId | null;
 }
 
@@ -44,8 +41,8 @@ export function recencyOf(
   return { reads, worst, first };
 }
 
-/** The read, whose write it returned, and the write it had missed the longest. Positions in `records`. */
-export function proofOfLag(records: readonly OperationRecord[], read: number): Proof {
+/** Proof of a stale read: the read, the write it returned and the earliest write it missed. */
+export function proofOfLag(records: readonly OperationRecord[], read: number): ModelProof {
   const { seen, op, service, invokedIndex } = records[read]!;
   const writer = records.findIndex(({ id }) => id === seen!.id);
   const since = seen!.id === INITIAL ? -Infinity : (records[writer]?.finishedIndex ?? Infinity);
@@ -73,7 +70,7 @@ export function proofOfLag(records: readonly OperationRecord[], read: number): P
   };
 }
 
-/** Pairs of operations on one key, one of them at least a write, neither over when the other began. */
+/** Counts pairs of overlapping operations on the same key of which at least one is a write. */
 export function concurrentPairs(records: readonly OperationRecord[]): number {
   const open = new Map<string, { readonly end: number; readonly writes: boolean }[]>();
   let pairs = 0;

@@ -1,16 +1,18 @@
-/** Transactional histories: read committed, read atomic, causal (isolation.ts has the definitions). */
-import type { Judged } from './judged.ts';
+/** Checks transactions for read committed, read atomic and causal consistency (see isolation.ts). */
+import type { ModelVerdict } from './judged.ts';
 import { WeakModels } from './models.ts';
-import type { Transaction } from './transactions.ts';
+import type { WeakModelTransaction } from './transactions.ts';
 
-/** As files and the command line call them. */
+/** Verdicts for read committed, read atomic and causal, under the names that files and the CLI use. */
 export interface TransactionsJudged {
-  readonly rc: Judged;
-  readonly ra: Judged;
-  readonly cc: Judged;
+  readonly rc: ModelVerdict;
+  readonly ra: ModelVerdict;
+  readonly cc: ModelVerdict;
 }
 
-export function judgeTransactions(transactions: readonly Transaction[]): TransactionsJudged {
+export function judgeTransactions(
+  transactions: readonly WeakModelTransaction[],
+): TransactionsJudged {
   const models = new WeakModels(transactions);
   return {
     rc: models.judge('read-committed'),

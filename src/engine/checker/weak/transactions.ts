@@ -1,39 +1,39 @@
 /**
- * What the weaker models judge: transactions in sessions. One operation of a register is a
- * transaction of its own, an update reads and writes in one. Values are compared, never interpreted.
+ * The input of the weak model checks: transactions in sessions. Each register operation is one transaction, and an
+ * update both reads and writes. Values are only compared for equality.
  */
 
-/** Something a key can hold; null is what it held before anybody wrote. */
+/** A key's value; null is the initial value. */
 export type Held = number | string | null;
 
-export interface Access {
+export interface TransactionAccess {
   readonly f: 'read' | 'write';
   readonly key: string;
   readonly value: Held;
 }
 
-export interface Transaction {
-  /** In the order in which they happened. */
-  readonly accesses: readonly Access[];
+export interface WeakModelTransaction {
+  /** In execution order. */
+  readonly accesses: readonly TransactionAccess[];
   readonly session: number;
   /**
-   * False: nobody knows whether it happened. It did if somebody read what it wrote, at any time after
-   * what its session had done before, and it binds nothing that its session did next.
+   * False if the outcome is unknown. Such a transaction happened if its write was read; it follows its session's
+   * earlier transactions but need not precede the later ones.
    */
   readonly certain: boolean;
-  /** When it began and ended, for models that ask; Infinity: nobody knows. */
+  /** Event indices of invocation and completion, for real-time checks. `end` is Infinity if unknown. */
   readonly call?: number;
   readonly end?: number;
 }
 
-/** Transactional histories as files carry them: sessions of transactions of [r | w, key, value]. */
+/** The file format of a transactional history: sessions of transactions of [r | w, key, value]. */
 export type RecordedSessions = readonly (readonly (readonly (readonly [
   f: 'r' | 'w',
   key: number | string,
   value: Held,
 ])[])[])[];
 
-export function transactionsOf(sessions: RecordedSessions): Transaction[] {
+export function transactionsOf(sessions: RecordedSessions): WeakModelTransaction[] {
   return sessions.flatMap((transactions, session) =>
     transactions.map((accesses) => ({
       accesses: accesses.map(([f, key, value]) => ({

@@ -1,46 +1,46 @@
 /**
- * A partial order that many sessions share, and the few edges that one of them adds to it. Each edge
- * keeps all that comes before its end because of it, so that nothing shared is ever computed anew.
+ * A shared partial order plus the few edges that one session adds. Each added edge has its own vector clock, so
+ * the shared order is never recomputed.
  */
-import type { Edge } from './cycle.ts';
-import type { Chains, PartialOrder } from './partial-order.ts';
+import type { OrderEdge } from './cycle.ts';
+import type { SessionChains, PartialOrder } from './partial-order.ts';
 
 interface Added {
-  readonly edge: Edge;
-  /** How many of each chain come before `edge.to` because of it. */
+  readonly edge: OrderEdge;
+  /** For each chain, how many members precede `edge.to` through this edge. */
   readonly clock: Int32Array;
 }
 
-export class View {
-  readonly edges: Edge[] = [];
-  /** An edge contradicts the others. */
+export class SessionView {
+  readonly edges: OrderEdge[] = [];
+  /** True once the edges contain a cycle. */
   broken = false;
   private readonly shared: PartialOrder;
-  private readonly chains: Chains;
+  private readonly chains: SessionChains;
   private readonly added: Added[] = [];
 
-  constructor(shared: PartialOrder, chains: Chains) {
+  constructor(shared: PartialOrder, chains: SessionChains) {
     this.shared = shared;
     this.chains = chains;
   }
 
-  add(edge: Edge): void {
+  add(edge: OrderEdge): void {
     const clock = this.clockOf(edge.from);
     const chain = this.chains.chain[edge.from]!;
     clock[chain] = Math.max(clock[chain]!, this.chains.place[edge.from]! + 1);
     const first = { edge, clock };
     this.edges.push(edge);
     this.added.push(first);
-    this.pass(first);
+    this.propagate(first);
   }
 
-  /** Takes an edge that contradicts what is certain: that something came before everybody. */
-  refuse(edge: Edge): void {
+  /** Records an impossible edge (one into the initial state) and marks the view as broken. */
+  refuse(edge: OrderEdge): void {
     this.edges.push(edge);
     this.broken = true;
   }
 
-  /** How many of each chain come before a member. */
+  /** The vector clock of `by`, including the added edges. */
   clockOf(by: number): Int32Array {
     const clock = this.shared.clockOf(by).slice();
     for (const each of this.added) if (this.reaches(each, by)) join(clock, each.clock);
@@ -55,9 +55,9 @@ export class View {
     );
   }
 
-  /** What comes before an edge's end comes before whatever follows from there by further edges. */
-  private pass(news: Added): void {
-    const waiting = [news];
+  /** Propagates a new edge's clock to the added edges reachable from it, and detects cycles. */
+  private propagate(newEdge: Added): void {
+    const waiting = [newEdge];
     for (const next of waiting) {
       const { to } = next.edge;
       if (next.clock[this.chains.chain[to]!]! > this.chains.place[to]!) this.broken = true;
@@ -73,7 +73,7 @@ export class View {
   }
 }
 
-/** Raises `clock` to whatever `other` has more; returns whether it rose. */
+/** Raises `clock` to the element-wise maximum with `other`. Returns true if it changed. */
 function join(clock: Int32Array, other: Int32Array): boolean {
   let more = false;
   for (let i = 0; i < clock.length; i++) {

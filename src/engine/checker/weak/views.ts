@@ -1,37 +1,34 @@
 /**
- * Models in which some order of operations returns the latest write to every read. They differ in
- * whose reads one order must explain, and in what it must keep:
+ * Models that need an order in which reads return the latest write:
+ * - sequential: one order for all reads, respecting session order (Lamport 1979)
+ * - causal: one order per session for its own reads, respecting happens-before (causal memory, Ahamad et al. 1995;
+ * CM of POPL 2017)
+ * - PRAM: one order per session for its own reads, respecting session order and placing each update after the
+ * version it read (Lipton & Sandberg 1988)
  *
- *   sequential   one order for all reads; each session's own order (Lamport 1979)
- *   causal       one order per session, for its own reads; whatever happened before what, by session
- *                order and reads-from (causal memory, Ahamad et al. 1995; CM of POPL 2017)
- *   PRAM         one order per session, for its own reads; each session's own order, and a version's
- *                place behind the one it was made from: an update is one operation, so its write goes
- *                nowhere without what it changed (Lipton & Sandberg 1988)
- *
- * The reads force edges: whoever wrote x before a read of x wrote it before the write that the read
- * returned, and whoever replaced that write came after the read. Where the reads follow each other,
- * as those of one session do, these edges decide (Bouajjani et al. POPL 2017; Wei et al. TPDS 2016).
- * For all reads at once they only rule out (Zennou et al. CAV 2019): interleaving.ts does the rest.
+ * Reads force edges: a write of x that precedes a read of x precedes the write that was read, and the read
+ * precedes any write that replaced it. For one session's reads these edges decide the model (Bouajjani et al. POPL
+ * 2017; Wei et al. TPDS 2016). For all reads they can only refute it (Zennou et al. CAV 2019), and interleaving.ts
+ * searches further.
  */
 import { contradictionIn } from './cycle.ts';
-import type { Contradiction, Edge } from './cycle.ts';
+import type { EdgeCycle, OrderEdge } from './cycle.ts';
 import { NOBODY } from './dependencies.ts';
-import type { Dependencies, Read, Writes } from './dependencies.ts';
+import type { SessionDependencies, ExternalRead, Writes } from './dependencies.ts';
 import { causality, overwritten } from './isolation.ts';
 import { PartialOrder } from './partial-order.ts';
-import { View } from './view.ts';
+import { SessionView } from './view.ts';
 
-/** What the reads force, or why they cannot all be. */
+/** All edges forced by the reads, or a cycle among them. */
 export type Saturated =
-  { readonly contradiction: Contradiction } | { readonly edges: readonly Edge[] };
+  { readonly contradiction: EdgeCycle } | { readonly edges: readonly OrderEdge[] };
 
-/** Why some session has no order of its own, or null when each has one. */
+/** Returns a cycle showing that some session has no valid order, or null if every session has one. */
 export function contradictionOfViews(
   memory: 'causal' | 'pram',
-  dependencies: Dependencies,
+  dependencies: SessionDependencies,
   happened = causality(dependencies),
-): Contradiction | null {
+): EdgeCycle | null {
   if (memory === 'causal' && happened.contradiction) return happened.contradiction;
   let pipeline: Shared | null = null;
   for (const chain of dependencies.chains) {
@@ -39,7 +36,7 @@ export function contradictionOfViews(
     if (!happened.contradiction) {
       const shared = { order: happened, edges: dependencies.edges };
       const found = contradictionOfView(dependencies, shared, reads, []);
-      // Whoever has a causal order has a pipelined one, too.
+      // Causal implies PRAM, so a session with a causal order needs no PRAM check.
       if (!found || memory === 'causal') {
         if (found) return found;
         continue;
@@ -47,7 +44,7 @@ export function contradictionOfViews(
     }
     pipeline ??= pipelined(dependencies);
     if (pipeline.order.contradiction) return pipeline.order.contradiction;
-    const own = reads.flatMap(({ from, by: to }): Edge[] =>
+    const own = reads.flatMap(({ from, by: to }): OrderEdge[] =>
       from === NOBODY ? [] : [{ from, to, why: 'reads-from' }],
     );
     const found = contradictionOfView(dependencies, pipeline, reads, own);
@@ -56,14 +53,14 @@ export function contradictionOfViews(
   return null;
 }
 
-/** What all sessions keep. */
+/** The ordering constraints common to all sessions. */
 interface Shared {
   readonly order: PartialOrder;
-  readonly edges: readonly Edge[];
+  readonly edges: readonly OrderEdge[];
 }
 
-/** Each session's own order, and what versions were made from. */
-function pipelined(dependencies: Dependencies): Shared {
+/** The shared constraints for PRAM: session order, and each update after the version it read. */
+function pipelined(dependencies: SessionDependencies): Shared {
   const { size, keys, reads } = dependencies;
   const edges = dependencies.edges.filter(
     ({ from, to, why }) =>
@@ -73,21 +70,21 @@ function pipelined(dependencies: Dependencies): Shared {
   return { order: new PartialOrder(size, dependencies, edges), edges };
 }
 
-/** What a session had read when it was done with its last operation. */
-function readsUntil({ before, reads }: Dependencies, last: number): readonly Read[] {
-  const found: Read[] = [];
+/** All reads of a session up to and including transaction `last`. */
+function readsUntil({ before, reads }: SessionDependencies, last: number): readonly ExternalRead[] {
+  const found: ExternalRead[] = [];
   for (let by = last; by !== NOBODY; by = before[by]!) found.push(...reads[by]!);
   return found.toReversed();
 }
 
-/** Adds what one session knows beyond the others and what its reads force, until nothing is new. */
+/** Adds one session's own edges, then the edges its reads force, to a fixed point. Returns a cycle or null. */
 function contradictionOfView(
-  dependencies: Dependencies,
+  dependencies: SessionDependencies,
   { order, edges }: Shared,
-  reads: readonly Read[],
-  own: readonly Edge[],
-): Contradiction | null {
-  const view = new View(order, dependencies);
+  reads: readonly ExternalRead[],
+  own: readonly OrderEdge[],
+): EdgeCycle | null {
+  const view = new SessionView(order, dependencies);
   for (const edge of own) view.add(edge);
   for (let known = -1; known < view.edges.length && !view.broken;) {
     known = view.edges.length;
@@ -105,9 +102,9 @@ function contradictionOfView(
   return view.broken ? contradictionIn(dependencies.size, [...edges, ...view.edges]) : null;
 }
 
-/** What one order for all reads must keep. */
-export function saturated(
-  dependencies: Dependencies,
+/** Infers, to a fixed point, the edges that a single order for all reads must respect. */
+export function saturateEdges(
+  dependencies: SessionDependencies,
   happened: PartialOrder,
   given = dependencies.edges,
 ): Saturated {
@@ -118,7 +115,7 @@ export function saturated(
   for (;;) {
     const { contradiction } = order;
     if (contradiction) return { contradiction };
-    const forced: Edge[] = [];
+    const forced: OrderEdge[] = [];
     for (const read of reads) {
       const { by, key, from } = read;
       const all = writes.get(key) ?? [];
@@ -142,7 +139,7 @@ export function saturated(
   }
 }
 
-/** Without those that one of the others comes before: that one is enough, or says why. */
+/** Drops the elements that a minimal one precedes, since their edges would be redundant. */
 function foremost(
   some: readonly number[],
   precedes: (a: number, b: number) => boolean,
@@ -151,7 +148,7 @@ function foremost(
   return some.filter((each) => !precedes(first, each));
 }
 
-/** The first of a chain's writers that came after `writer`. */
+/** The first of a chain's writers that follows `writer`. */
 function nextWriter(
   { by: writers }: Writes,
   writer: number,
@@ -168,8 +165,8 @@ function nextWriter(
   return writers[low];
 }
 
-/** `next` replaced what the read returned: the read was earlier. */
-function unseen({ by, from }: Read, next: number, edges: number): Edge {
+/** The edge from a read to `next`, the write that replaced the value it returned. */
+function unseen({ by, from }: ExternalRead, next: number, edges: number): OrderEdge {
   const rests = from === NOBODY ? {} : { rests: { from, to: next, edges } };
   return { from: by, to: next, why: 'overwrite', replaced: from, ...rests };
 }

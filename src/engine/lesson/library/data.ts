@@ -1,11 +1,11 @@
-/** Data that is no money: likes, seats, and the time of a train. */
+/** Lessons on data other than money: likes, seats and train arrival times. */
 import { ms } from '../../scenario/common.ts';
 import type { Lesson } from '../types.ts';
-import { SEED, at, checks, cut, heal } from './acts.ts';
+import { SEED, at, lessonRead, cut, heal } from './builders.ts';
 
 const APART = ['mumbai-delhi', 'mumbai-bengaluru', 'delhi-bengaluru'];
 const SEATS = 'services.seats.keys.seats.kind';
-/** The fans stop before the repair, so that the replicas converge on numbers that can be added up. */
+/** The fans stop before the heal, so that the replicas converge on an exact sum. */
 const FANS_STOP = ['mumbai', 'delhi', 'bengaluru'].flatMap((city) =>
   Array.from({ length: 20 }, (_, i) => ({
     path: `clients.fan-${city}-${i + 1}.workload.end`,
@@ -19,7 +19,7 @@ export const likes: Lesson = {
   version: 1,
   id: 'likes',
   run: { scenario: 'merging', settings: FANS_STOP, seed: SEED },
-  // Before the first like: each city then counts only its own.
+  // Starts before the first like, so that each city counts only its own likes.
   starts: ms(1000),
   steps: [
     {
@@ -62,7 +62,7 @@ export const likes: Lesson = {
     {
       say: 'seats',
       again: true,
-      // The sale begins at 12 s.
+      // The seat sale begins at 12 s.
       starts: ms(11_500),
       run: { settings: [{ path: SEATS, value: 'counter' }] },
       shown: { service: 'seats', key: 'seats' },
@@ -92,7 +92,7 @@ export const likes: Lesson = {
 };
 
 const NORTH = ['dadar-andheri'];
-const kabirLooks = checks('kabir', 'expected');
+const kabirLooks = lessonRead('kabir', 'expected');
 
 export const boards: Lesson = {
   version: 1,

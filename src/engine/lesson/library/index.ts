@@ -1,20 +1,20 @@
-/** The built-in lessons, in the order in which they are taught. Links name them by id. */
+/** The built-in lessons in teaching order. Share links refer to them by id. */
 import type { Lesson } from '../types.ts';
 import { boards, likes } from './data.ts';
-import { lock, quorum, sunny } from './prices.ts';
-import { always, pending, refuse, story } from './rules.ts';
+import { lock, quorum, sunny } from './tradeoffs.ts';
+import { alwaysLesson, pendingLesson, refuseLesson, introLesson } from './modes.ts';
 import { beat, down } from './silence.ts';
 
 export const LESSONS: readonly Lesson[] = [
-  refuse,
-  always,
+  refuseLesson,
+  alwaysLesson,
   likes,
   boards,
-  pending,
+  pendingLesson,
   sunny,
   quorum,
   lock,
   down,
   beat,
-  story,
+  introLesson,
 ];

@@ -1,8 +1,18 @@
-/** What cannot be told from outside: why a machine is silent, and which world one is in. */
+/** Lessons on indistinguishability: why a machine is silent, and the two worlds of the CAP proof. */
 import { CITY_ACCESS, cable, ms } from '../../scenario/common.ts';
 import type { Scenario } from '../../scenario/types.ts';
 import type { Lesson } from '../types.ts';
-import { SEED, STARTS, at, checks, cut, inMumbai, paid, pays, unanswered } from './acts.ts';
+import {
+  SEED,
+  STARTS,
+  at,
+  lessonRead,
+  cut,
+  inMumbai,
+  paid,
+  lessonPayment,
+  unanswered,
+} from './builders.ts';
 
 const ASHAS = 'nariman-point';
 const OTHERS = ['worli', 'bkc', 'andheri', 'vashi'];
@@ -16,7 +26,7 @@ export const down: Lesson = {
     {
       say: 'stops',
       gate: 'hand',
-      acts: [at(0, { kind: 'crash', host: 'bkc' }), at(1200, pays('asha', 100))],
+      acts: [at(0, { kind: 'crash', host: 'bkc' }), at(1200, lessonPayment('asha', 100))],
       plays: ms(1500),
     },
     { say: 'goesOn', holds: [paid('asha')] },
@@ -26,7 +36,7 @@ export const down: Lesson = {
       gate: 'hand',
       acts: [
         at(0, { kind: 'block', pairs: OTHERS.map((host) => [host, ASHAS]) }),
-        at(1200, pays('asha', 100)),
+        at(1200, lessonPayment('asha', 100)),
       ],
       plays: ms(1500),
     },
@@ -37,7 +47,7 @@ export const down: Lesson = {
       gate: 'hand',
       acts: [
         at(0, { kind: 'block', pairs: OTHERS.map((host) => [ASHAS, host]) }),
-        at(1200, pays('asha', 100)),
+        at(1200, lessonPayment('asha', 100)),
       ],
       plays: ms(2300),
       figure: { kind: 'paths', say: 'oneWay', runs: ['cannotHear', 'notHeard'] },
@@ -71,7 +81,7 @@ export const down: Lesson = {
           host,
         })),
       },
-      acts: [at(0, pays('asha', 100)), at(200, pays('ravi', 300))],
+      acts: [at(0, lessonPayment('asha', 100)), at(200, lessonPayment('ravi', 300))],
       plays: ms(500),
       exercise: {
         goal: [paid('asha'), paid('ravi')],
@@ -90,7 +100,7 @@ const CITIES = [
 ];
 const CABLE = ['mumbai-delhi'];
 
-/** The least that the theorem needs: two copies and one cable. */
+/** The smallest system for the theorem: two replicas and one link. */
 const twoCities: Scenario = {
   version: 1,
   name: 'two-cities',
@@ -110,7 +120,7 @@ const twoCities: Scenario = {
     access: CITY_ACCESS,
     deadline: ms(1000),
     key: 'wallet',
-    // West of the city: on a small map its sign would stand on him.
+    // Place Ravi west of Delhi, or its value label would cover him on a small map.
     ...(id === 'ravi' && { lon: 74.5, lat: 28.3 }),
   })),
   cuts: [],
@@ -131,13 +141,13 @@ export const beat: Lesson = {
     {
       say: 'shePays',
       gate: 'hand',
-      acts: [at(0, pays('asha', 400)), at(100, checks('ravi'))],
+      acts: [at(0, lessonPayment('asha', 400)), at(100, lessonRead('ravi'))],
       plays: ms(200),
     },
     {
       say: 'sheDoesNot',
       again: true,
-      acts: [at(0, cut(CABLE)), at(200, checks('ravi'))],
+      acts: [at(0, cut(CABLE)), at(200, lessonRead('ravi'))],
       plays: ms(300),
       holds: [['delhi.shows', 'is', 'before.delhi.shows']],
       figure: WORLDS,

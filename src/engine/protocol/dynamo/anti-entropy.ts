@@ -1,37 +1,36 @@
 /**
- * Anti-entropy (Dynamo §4.7): now and then a replica compares Merkle trees with a peer, over the
- * keys both own, and the two exchange what differs. Peers take turns. Each message stands alone, so
- * a lost one costs a round and nothing else.
+ * Anti-entropy (Dynamo §4.7): a replica periodically compares Merkle trees with each peer in turn, over the keys
+ * both own, and they exchange the differences. Messages are self-contained, so a loss costs only one round.
  */
 import {
   BRANCHES,
   LEAF_DEPTH,
   childrenOf,
-  differing,
+  differingNodes,
   leafOf,
   merkleTree,
   rootOf,
 } from '../../causality/merkle.ts';
 import type { MerkleNode, MerkleTree } from '../../causality/merkle.ts';
 import type { ReplicaId } from '../../model.ts';
-import { settleAll } from './ages.ts';
+import { markAllDelivered } from './staleness-bounds.ts';
 import { confirm } from './confirmed.ts';
 import { isAlive } from './failure-detector.ts';
-import { nameOf } from './hints.ts';
+import { hintIdOf } from './hints.ts';
 import { apply, isOwner, supersedes } from './store.ts';
-import type { DynamoMessage, Step, Version } from './types.ts';
+import type { DynamoMessage, DynamoStep, DynamoVersion } from './types.ts';
 
-/** Spread of the interval, so that replicas do not all compare at the same instant. */
+/** The interval is jittered by ±1/SPREAD, so that replicas do not all compare at once. */
 const SPREAD = 4;
 
-export function armAntiEntropy({ config, out }: Step): void {
+export function armAntiEntropy({ config, out }: DynamoStep): void {
   const interval = config.antiEntropyInterval;
   if (interval === 0) return;
   const spread = Math.floor(interval / SPREAD);
   out.setTimer('anti-entropy', interval - spread, interval + spread);
 }
 
-export function onAntiEntropyTimer(step: Step): void {
+export function onAntiEntropyTimer(step: DynamoStep): void {
   const { state, out } = step;
   const peers = state.peers.filter((peer) => isAlive(state, peer));
   if (peers.length > 0) {
@@ -43,17 +42,17 @@ export function onAntiEntropyTimer(step: Step): void {
   armAntiEntropy(step);
 }
 
-/** Answers with the next level of what differs; at the leaves, with the versions themselves. */
+/** Replies with the children of the differing nodes, or with the versions at leaf level. */
 export function onMerkle(
-  step: Step,
+  step: DynamoStep,
   from: ReplicaId,
   depth: number,
   nodes: readonly MerkleNode[],
 ): void {
   const tree = treeWith(step, from);
-  const different = differing(tree, depth, nodes);
+  const different = differingNodes(tree, depth, nodes);
   if (depth === 0 && different.length === 0) {
-    settleAll(step, from);
+    markAllDelivered(step, from);
     for (const version of sharedWith(step, from)) confirm(step, from, version);
   }
   if (different.length === 0) return;
@@ -71,7 +70,7 @@ export function onMerkle(
 }
 
 export function onMerkleVersions(
-  step: Step,
+  step: DynamoStep,
   from: ReplicaId,
   message: Extract<DynamoMessage, { kind: 'merkle-versions' }>,
 ): void {
@@ -88,17 +87,17 @@ export function onMerkleVersions(
   step.out.send(from, { kind: 'merkle-versions', leaves, versions: newer, answer: false });
 }
 
-function treeWith(step: Step, peer: ReplicaId): MerkleTree {
+function treeWith(step: DynamoStep, peer: ReplicaId): MerkleTree {
   return merkleTree(
     sharedWith(step, peer).map((version) => ({
       key: version.key,
-      id: nameOf(version),
+      id: hintIdOf(version),
       stamp: version.stamp,
     })),
   );
 }
 
-/** Versions held here of keys that `peer` owns, too. */
-function sharedWith({ state }: Step, peer: ReplicaId): readonly Version[] {
+/** The versions stored here of keys that `peer` also owns. */
+function sharedWith({ state }: DynamoStep, peer: ReplicaId): readonly DynamoVersion[] {
   return [...state.store.values()].filter(({ key }) => isOwner(state, key, peer));
 }

@@ -1,9 +1,9 @@
 /**
- * Dynamo's defaults. Like Cassandra's: the time-outs of reads and writes, the hint window, read repair, and
- * whom reads and writes are sent to. Where they are others, originals.ts says so.
+ * Dynamo's defaults. Timeouts, hint window, read repair and fanout match Cassandra; upstream-defaults.ts lists the
+ * differences.
  */
-import type { KindOf } from '../../data/record.ts';
-import { allWallets } from '../../data/wallet/record.ts';
+import type { KindOf } from '../../datatypes/record.ts';
+import { allWallets } from '../../datatypes/wallet/record.ts';
 import type { ReplicaId } from '../../model.ts';
 import type { DynamoConfig } from './types.ts';
 
@@ -39,25 +39,22 @@ const DEFAULTS = {
   darkAfter: Infinity,
 } as const satisfies Omit<DynamoConfig, 'members' | 'regions' | 'n'>;
 
-/** Some mistakes are made by a kind of data, where it merges. */
-function mistaken({ kindOf, bug }: Pick<DynamoConfig, 'kindOf' | 'bug'>): KindOf {
+/** Applies the injected bug to CRDT data types that define an override for it. */
+function withInjectedBug({ kindOf, bug }: Pick<DynamoConfig, 'kindOf' | 'bug'>): KindOf {
   if (bug === undefined) return kindOf;
   return (key) => {
     const kind = kindOf(key);
-    const mistake = kind.join && kind.mistakes?.[bug];
-    return mistake ? { ...kind, ...mistake } : kind;
+    const override = kind.join && kind.mistakes?.[bug];
+    return override ? { ...kind, ...override } : kind;
   };
 }
 
-/**
- * The whole configuration: `given` over the defaults; n defaults to all members that keep copies, one
- * region.
- */
+/** Fills in the defaults. `n` defaults to all members that store data, in a single region. */
 export function dynamoConfig(
   members: readonly ReplicaId[],
   given: Partial<Omit<DynamoConfig, 'members'>> = {},
 ): DynamoConfig {
   const n = members.length - (given.outside ?? []).length;
   const config = { ...DEFAULTS, regions: members.map(() => ''), n, ...given, members };
-  return { ...config, kindOf: mistaken(config) };
+  return { ...config, kindOf: withInjectedBug(config) };
 }

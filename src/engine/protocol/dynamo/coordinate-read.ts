@@ -1,31 +1,31 @@
 /**
- * A coordinator's reads, and the read half of an update or cas: ask just enough replicas, answer
- * from the newest version, repair whoever returned an older one.
+ * A coordinator's reads, and the read phase of updates and compare-and-sets: asks just enough replicas, uses the
+ * newest version, and repairs replicas that returned an older one.
  */
 import { appended } from '../../model.ts';
 import type { OperationId, ReplicaId, Reply, Request, Value } from '../../model.ts';
-import { ageHere } from './ages.ts';
+import { ageHere } from './staleness-bounds.ts';
 import { startWrite } from './coordinate-write.ts';
 import { shortage } from './levels.ts';
-import { merges } from './joining.ts';
+import { merges } from './crdt-versions.ts';
 import { changedVersion, mergingVersion, newVersion } from './new-version.ts';
 import { placementOf, regionOf, sentTo } from './placement.ts';
-import { compared, repair } from './read-repair.ts';
+import { findStaleReplicas, repair } from './read-repair.ts';
 import { armSpeculation, readIsAnswered } from './speculation.ts';
 import { isOwner, newestOf, readable } from './store.ts';
 import { timerOf } from './timer-name.ts';
-import type { Coordination, DynamoMessage, Step } from './types.ts';
+import type { Coordination, DynamoMessage, DynamoStep } from './types.ts';
 
-const NOBODY: readonly ReplicaId[] = [];
+const NO_REPLICAS: readonly ReplicaId[] = [];
 
-/** The history keeps who answered each read; with R = 1 all reads of a replica share one list. */
+/** Shared one-element lists, to save memory: the history stores the responders of every read. */
 const SINGLES: (readonly ReplicaId[])[] = [];
 const only = (replica: ReplicaId): readonly ReplicaId[] => (SINGLES[replica] ??= [replica]);
 
 type Reading = Extract<Coordination, { kind: 'reading' }>;
 
 /** Starts the read phase of a request, or refuses it before anything is sent. */
-export function startRead(step: Step, request: Request): void {
+export function startRead(step: DynamoStep, request: Request): void {
   const { state, config, out } = step;
   const { key } = request.op;
   const placement = placementOf(step, key);
@@ -70,7 +70,7 @@ export function startRead(step: Step, request: Request): void {
 }
 
 export function onReadReply(
-  step: Step,
+  step: DynamoStep,
   from: ReplicaId,
   { operation, version, age = Infinity }: Extract<DynamoMessage, { kind: 'read-reply' }>,
 ): void {
@@ -82,7 +82,7 @@ export function onReadReply(
   onAnswers(step, { kind, request, askedAt, since, asked, required, answers, answered });
 }
 
-function onAnswers(step: Step, reading: Reading): void {
+function onAnswers(step: DynamoStep, reading: Reading): void {
   const { state, config } = step;
   const { request, askedAt, since, asked, answers, answered, required } = reading;
   const complete = answers.length === asked.length;
@@ -98,7 +98,7 @@ function onAnswers(step: Step, reading: Reading): void {
   }
   const versions = answers.map(({ version }) => version);
   const newest = config.bug === 'first-answer-wins' ? versions[0]! : newestOf(versions, config);
-  // All that any of them had is in it.
+  // The result includes every responder's data, so the smallest age applies.
   const age = answers.reduce((least, answer) => Math.min(least, answer.age), Infinity);
   const isAwaited = config.readRepair === 'blocking' && config.bug !== 'repair-not-awaited';
   if (isAwaited) {
@@ -127,7 +127,7 @@ function onAnswers(step: Step, reading: Reading): void {
   if (!isAwaited) repairStale(step, reading, 0);
 }
 
-function keepReading({ state, out }: Step, reading: Reading, complete: boolean): void {
+function keepReading({ state, out }: DynamoStep, reading: Reading, complete: boolean): void {
   const { id } = reading.request;
   if (complete) {
     state.coordinations.delete(id);
@@ -137,21 +137,21 @@ function keepReading({ state, out }: Step, reading: Reading, complete: boolean):
   }
 }
 
-/** Repairs the owners among those that returned an older version; the remote ones it must await. */
+/** Repairs the owners that returned a stale version. Returns the remote ones still to acknowledge. */
 function repairStale(
-  step: Step,
+  step: DynamoStep,
   { answers, request }: Reading,
   waits: number,
 ): readonly ReplicaId[] {
   const { state, config } = step;
-  if (config.readRepair === 'off' || answers.length === 1) return NOBODY;
-  const { right, stale } = compared(answers, config);
+  if (config.readRepair === 'off' || answers.length === 1) return NO_REPLICAS;
+  const { right, stale } = findStaleReplicas(answers, config);
   const owners = stale.filter((replica) => isOwner(state, request.op.key, replica));
   return repair(step, right, owners, waits);
 }
 
-/** Blocking repair: the answer waits until as many copies have what it tells as the level asks for. */
-export function onReadRepairAck(step: Step, from: ReplicaId, operation: OperationId): void {
+/** Blocking read repair: replies once enough replicas for the read level have the newest version. */
+export function onReadRepairAck(step: DynamoStep, from: ReplicaId, operation: OperationId): void {
   const { state, config, out } = step;
   const repairing = state.coordinations.get(operation);
   if (repairing?.kind !== 'repairing' || repairing.upToDate.includes(from)) return;
@@ -170,9 +170,9 @@ type Concluding = Pick<
   'request' | 'askedAt' | 'since' | 'newest' | 'age' | 'readFrom'
 >;
 
-/** What the operation makes of the version it saw, unless that is too old to go by. */
+/** Continues the operation after its read phase, or fails it if the data exceeds the staleness bound. */
 function conclude(
-  step: Step,
+  step: DynamoStep,
   { request, askedAt, since, newest, age: atFirst, readFrom }: Concluding,
 ): void {
   const { id, op } = request;
@@ -181,7 +181,7 @@ function conclude(
   if (age > step.config.darkAfter) {
     return step.out.respond(id, { outcome: 'failed', why: 'too-old', answeredBy: readFrom });
   }
-  // Dated by when it was asked for, a change may lose to the very version that it was made from.
+  // Injected bug: a change stamped with its request time may lose to the version it was based on.
   const late = step.config.bug === 'stamp-of-send-time' ? askedAt : null;
   const seen = newest.value;
   switch (op.f) {
@@ -200,7 +200,7 @@ function conclude(
       return startWrite(step, made, readFrom);
     }
     case 'cas':
-      // Not atomic: another write may slip in between this comparison and our copies.
+      // Not atomic: another write may land between this comparison and replication.
       if (seen.id !== op.expected) {
         const reply = { outcome: 'failed', why: 'mismatch', seen, answeredBy: readFrom } as const;
         return step.out.respond(id, reply);
@@ -213,9 +213,9 @@ function conclude(
   }
 }
 
-/** "No" is an answer, too, and a retry gets the same. */
+/** Declines a request and remembers the reply, so that a retry gets the same one. */
 function decline(
-  { state, out }: Step,
+  { state, out }: DynamoStep,
   { id, client }: Request,
   seen: Value,
   readFrom: readonly ReplicaId[],

@@ -1,26 +1,30 @@
 /**
- * A coordinator's writes: copies to all replicas of the key, answered after enough of them have
- * acknowledged, hints for those that are down or stay silent.
+ * A coordinator's writes: sends the version to all the key's replicas, replies after enough acknowledgements, and
+ * stores hints for replicas that are down or time out.
  */
 import { appended } from '../../model.ts';
 import type { OperationId, ReplicaId, Reply } from '../../model.ts';
-import { owe, settle, tellsAges } from './ages.ts';
+import { trackUndelivered, markDelivered, tracksStaleness } from './staleness-bounds.ts';
 import { confirm } from './confirmed.ts';
 import { hintFor } from './hinted-handoff.ts';
-import { merges } from './joining.ts';
+import { merges } from './crdt-versions.ts';
 import { shortage } from './levels.ts';
 import { placementOf, regionOf, sentTo } from './placement.ts';
 import { apply, storeHint } from './store.ts';
 import { timerOf } from './timer-name.ts';
-import type { Coordination, Placement, Step, Target, Version, Write } from './types.ts';
+import type { Coordination, Placement, DynamoStep, Target, DynamoVersion, Write } from './types.ts';
 
 type Writing = Extract<Coordination, { kind: 'writing' }>;
 
 /**
- * Sends a version out, or refuses before anything is sent. `readFrom` are the replicas whose state
- * decided it (updates); empty for a blind write and for a retry.
+ * Replicates a version, or refuses before sending anything. `readFrom` lists the replicas that an update read; it
+ * is empty for a blind write or a retry.
  */
-export function startWrite(step: Step, version: Version, readFrom: readonly ReplicaId[]): void {
+export function startWrite(
+  step: DynamoStep,
+  version: DynamoVersion,
+  readFrom: readonly ReplicaId[],
+): void {
   const { state, config, out } = step;
   const { key, value } = version;
   const operation = value.id;
@@ -42,11 +46,11 @@ export function startWrite(step: Step, version: Version, readFrom: readonly Repl
   }
   state.remembered.add(version);
   out.note({ kind: 'coordinated', operation, key, phase: 'write', asked });
-  owe(step, version);
-  // A replica that states ages must know after a crash what others have of its writes. So must one that changes
-  // merging data, whether or not it owns the key: its next change claims to include this one.
-  if (tellsAges(config) || merges(version)) apply(step, version);
-  // Else the copies leave before our own disk has synced: nobody waits for anybody else's.
+  trackUndelivered(step, version);
+  // Persist before sending if staleness bounds are on (after a crash the replica must know its own writes), or for
+  // a CRDT, even on a non-owner (its next change claims to include this one).
+  if (tracksStaleness(config) || merges(version)) apply(step, version);
+  // Otherwise send before the local disk syncs, so that the disks work in parallel.
   for (const { replica, owner } of targets) {
     if (replica !== state.self) out.send(replica, { kind: 'copy', owner, version });
   }
@@ -61,7 +65,7 @@ export function startWrite(step: Step, version: Version, readFrom: readonly Repl
 }
 
 function placedForWrite(
-  { config }: Step,
+  { config }: DynamoStep,
   placement: Placement,
   operation: OperationId,
 ): Pick<Placement, 'targets' | 'unplaced' | 'live'> {
@@ -71,28 +75,38 @@ function placedForWrite(
   return { targets, unplaced: [], live: targets.map(({ replica }) => replica) };
 }
 
-/** Keeps a copy here: as our own, or as a hint for its absent owner. */
-function take(step: Step, owner: ReplicaId, version: Version): void {
+/** Stores a version locally, or as a hint if `owner` is another replica. */
+function take(step: DynamoStep, owner: ReplicaId, version: DynamoVersion): void {
   if (owner === step.state.self) apply(step, version);
   else storeHint(step, owner, version);
 }
 
-export function onCopy(step: Step, from: ReplicaId, owner: ReplicaId, version: Version): void {
+export function onCopy(
+  step: DynamoStep,
+  from: ReplicaId,
+  owner: ReplicaId,
+  version: DynamoVersion,
+): void {
   const ack = { kind: 'copy-ack', operation: version.value.id } as const;
   if (step.config.bug === 'ack-before-apply') step.out.send(from, ack);
   take(step, owner, version);
   if (step.config.bug !== 'ack-before-apply') step.out.send(from, ack);
 }
 
-export function onCopyAck(step: Step, from: ReplicaId, operation: OperationId): void {
+export function onCopyAck(step: DynamoStep, from: ReplicaId, operation: OperationId): void {
   const writing = step.state.coordinations.get(operation);
   if (writing?.kind !== 'writing' || writing.acked.includes(from)) return;
-  settle(step, from, writing.write.version);
+  markDelivered(step, from, writing.write.version);
   confirm(step, from, writing.write.version);
   onAcks(step, writing.write, appended(writing.acked, from), writing.answered);
 }
 
-function onAcks(step: Step, write: Write, acked: readonly ReplicaId[], wasAnswered: boolean): void {
+function onAcks(
+  step: DynamoStep,
+  write: Write,
+  acked: readonly ReplicaId[],
+  wasAnswered: boolean,
+): void {
   const { state, out } = step;
   const { version, targets } = write;
   const { key, value } = version;
@@ -110,7 +124,7 @@ function onAcks(step: Step, write: Write, acked: readonly ReplicaId[], wasAnswer
 }
 
 function isEnough(
-  { state, config }: Step,
+  { state, config }: DynamoStep,
   { required }: Write,
   acked: readonly ReplicaId[],
 ): boolean {
@@ -123,7 +137,7 @@ function acknowledgement({ version, readFrom }: Write, acked: readonly ReplicaId
   const { value, seen } = version;
   const { data } = value;
   const answeredBy = readFrom.length > 0 ? readFrom : acked;
-  // Removed: nothing is left behind.
+  // A delete has no data to return.
   if (data === null) return { outcome: 'ok', answeredBy };
   const isNumber = value.is === undefined && value.mark === undefined;
   if (seen && isNumber) return { outcome: 'ok', data, answeredBy, seen };
@@ -131,8 +145,8 @@ function acknowledgement({ version, readFrom }: Write, acked: readonly ReplicaId
   return { outcome: 'ok', data, ...more, answeredBy, ...(seen && { seen }) };
 }
 
-/** Too late for whoever has not acknowledged: it gets a hint, and an unanswered client unknown. */
-export function onWriteTimeout(step: Step, writing: Writing): void {
+/** Stores hints for replicas that did not acknowledge, and replies `unknown` if the client still waits. */
+export function onWriteTimeout(step: DynamoStep, writing: Writing): void {
   const { state, config, out } = step;
   const { write, acked, answered } = writing;
   const { version, targets } = write;

@@ -1,15 +1,15 @@
 /**
- * A client's request at its coordinator (Dynamo §4.5): any replica may coordinate. An update or cas
- * reads at the read level, decides, and writes at the write level, at this one coordinator. A quorum
- * is not a lock: two that race may both succeed.
+ * Handles a client request at its coordinator, which may be any replica (Dynamo §4.5). An update or
+ * compare-and-set reads at the read level, then writes at the write level. A quorum is not a lock, so two
+ * concurrent ones may both succeed.
  */
 import type { OperationId, Request } from '../../model.ts';
 import { startRead } from './coordinate-read.ts';
 import { onWriteTimeout, startWrite } from './coordinate-write.ts';
 import { newVersion } from './new-version.ts';
-import type { Coordination, Step } from './types.ts';
+import type { Coordination, DynamoStep } from './types.ts';
 
-export function onInvoke(step: Step, request: Request): void {
+export function onInvoke(step: DynamoStep, request: Request): void {
   const { op } = request;
   if (step.config.bug !== 'retry-without-dedupe' && isServed(step, request)) return;
   if (op.f === 'write')
@@ -17,11 +17,11 @@ export function onInvoke(step: Step, request: Request): void {
   return startRead(step, request);
 }
 
-/** A request that comes again is not carried out again: it gets the answer of the earlier attempt. */
-function isServed(step: Step, { id, client }: Request): boolean {
+/** Deduplicates retries. Returns true if the request is a retry and has been handled. */
+function isServed(step: DynamoStep, { id, client }: Request): boolean {
   const { state, out } = step;
   const coordination = state.coordinations.get(id);
-  // Still at work; its answer serves this one, too.
+  // The first attempt is still in progress, and its reply will serve the retry too.
   if (coordination !== undefined && !isAnswered(coordination)) return true;
   const made = state.remembered.of(id);
   const declined = state.declined.get(client);
@@ -31,11 +31,11 @@ function isServed(step: Step, { id, client }: Request): boolean {
   return true;
 }
 
-/** Whether the client was answered and only silent replicas are still waited for. */
+/** True if the client has its reply and the coordinator only waits for the remaining replicas. */
 const isAnswered = (coordination: Coordination): boolean =>
   coordination.kind !== 'repairing' && coordination.answered;
 
-export function onOperationTimeout(step: Step, operation: OperationId): void {
+export function onOperationTimeout(step: DynamoStep, operation: OperationId): void {
   const { state, out } = step;
   const coordination = state.coordinations.get(operation);
   if (coordination === undefined) return;
@@ -48,7 +48,7 @@ export function onOperationTimeout(step: Step, operation: OperationId): void {
       ? coordination.answers.map(({ from }) => from)
       : coordination.readFrom;
   out.note({ kind: 'timed-out', operation, key: op.key, phase: 'read', answered });
-  // An update that never got to write had no effect; a read never has one, and stays unknown.
+  // An update that timed out before writing had no effect, so it fails. A read is reported as unknown.
   const outcome = op.f === 'read' ? 'unknown' : 'failed';
   out.respond(operation, { outcome, why: 'timed-out', answeredBy: answered });
 }

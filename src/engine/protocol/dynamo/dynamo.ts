@@ -1,28 +1,34 @@
 /**
- * Dynamo (DeCandia et al., SOSP 2007) with Cassandra's consistency levels, as a pure state machine:
- * preference lists, coordinators, strict and sloppy quorums, hinted handoff, read repair, Merkle
- * anti-entropy, last-writer-wins. Left out: siblings, gossip, membership change.
+ * Dynamo (DeCandia et al., SOSP 2007) with Cassandra's consistency levels, as a pure state machine: preference
+ * lists, coordinators, strict and sloppy quorums, hinted handoff, read repair, Merkle anti-entropy and
+ * last-write-wins. Not modelled: siblings, gossip, membership change.
  */
 import { INITIAL } from '../../model.ts';
 import type { Key, Protocol, ReplicaId, Value } from '../../model.ts';
-import { NEVER, ageHere, told } from './ages.ts';
+import { NEVER, ageHere, recordUpTo } from './staleness-bounds.ts';
 import { armAntiEntropy, onAntiEntropyTimer, onMerkle, onMerkleVersions } from './anti-entropy.ts';
 import { onReadReply, onReadRepairAck } from './coordinate-read.ts';
 import { onCopy, onCopyAck } from './coordinate-write.ts';
 import { onInvoke, onOperationTimeout } from './coordinate.ts';
-import { heard, isAlive, onHeartbeatTimer, startDetecting } from './failure-detector.ts';
-import { handOff, oweAll, onHandoff, onHandoffAck, onHintsTimer } from './hinted-handoff.ts';
+import { markAlive, isAlive, onHeartbeatTimer, startDetecting } from './failure-detector.ts';
+import {
+  sendHints,
+  resendAllAfterRestart,
+  onHandoff,
+  onHandoffAck,
+  onHintsTimer,
+} from './hinted-handoff.ts';
 import { cloneHints, noHints } from './hints.ts';
-import { answering, onPassOn, passesOn } from './pass-on.ts';
+import { withForwardedReplies, onPassOn, forwardsToOwner } from './forwarding.ts';
 import { ownRegionFirst, ringUnder } from './placement.ts';
 import { onReadRepair } from './read-repair.ts';
-import { Remembered } from './remembered.ts';
+import { RecentWrites } from './dedupe.ts';
 import { walkOf } from './ring.ts';
-import { NOT_HEARD, measure } from './round-trips.ts';
+import { NOT_HEARD, measureRoundTrip } from './round-trips.ts';
 import { noReadTimes, onSpeculationTimer } from './speculation.ts';
 import { initialVersion, isOwner, readable, replay } from './store.ts';
-import { armTending, onTendTimer } from './tending.ts';
-import type { DynamoMessage, DynamoState, DynamoTypes, Step } from './types.ts';
+import { armRebalance, onRebalanceTimer } from './rebalance.ts';
+import type { DynamoMessage, DynamoState, DynamoTypes, DynamoStep } from './types.ts';
 import {
   bytes,
   carries,
@@ -34,7 +40,7 @@ import {
   serviceMicros,
 } from './wire.ts';
 
-const NOTHING: readonly Key[] = [];
+const NO_KEYS: readonly Key[] = [];
 const ABSENT: Value = { id: INITIAL, data: null };
 
 export const dynamo: Protocol<DynamoTypes> = {
@@ -52,7 +58,7 @@ export const dynamo: Protocol<DynamoTypes> = {
       debts: [],
       confirmed: new Map(),
       upTo: config.members.map(() => NEVER),
-      remembered: new Remembered(),
+      remembered: new RecentWrites(),
       declined: new Map(),
       coordinations: new Map(),
       passedOnBy: new Map(),
@@ -65,7 +71,7 @@ export const dynamo: Protocol<DynamoTypes> = {
       placedUnder: config,
       readTimes: noReadTimes(config),
       rounds: 0,
-      changed: NOTHING,
+      changed: NO_KEYS,
     };
     for (const key of Object.keys(config.initial)) {
       if (isOwner(state, key, self)) state.store.set(key, initialVersion(config, key));
@@ -75,44 +81,45 @@ export const dynamo: Protocol<DynamoTypes> = {
   },
 
   step(state, input, config, kernel) {
-    state.changed = NOTHING;
+    state.changed = NO_KEYS;
     const steady = input.steady ?? input.now;
     if (input.kind === 'deliver' && input.message.kind === 'heartbeat') {
-      measure(state, config, steady, input.from, input.message);
-      if (input.message.upTo !== undefined) told(state, input.from, input.message.upTo);
-      // Half of all inputs, and nothing to answer.
+      measureRoundTrip(state, config, steady, input.from, input.message);
+      if (input.message.upTo !== undefined) recordUpTo(state, input.from, input.message.upTo);
+      // Fast path: heartbeats from live peers are half of all inputs and need no reply.
       if (isAlive(state, input.from)) {
         state.heardAt[input.from] = steady;
         return;
       }
     }
-    const out = answering(state, kernel);
-    const step: Step = { state, config, now: input.now, steady, out };
+    const out = withForwardedReplies(state, kernel);
+    const step: DynamoStep = { state, config, now: input.now, steady, out };
     switch (input.kind) {
       case 'started':
         startDetecting(step);
-        oweAll(step);
+        resendAllAfterRestart(step);
         onHeartbeatTimer(step);
         out.setTimer('hints', config.hintInterval, config.hintInterval);
         armAntiEntropy(step);
-        armTending(step);
+        armRebalance(step);
         return;
       case 'deliver':
-        if (heard(step, input.from) && config.handOffAt === 'return') handOff(step, input.from);
+        if (markAlive(step, input.from) && config.handOffAt === 'return')
+          sendHints(step, input.from);
         onMessage(step, input.from, input.message);
         return;
       case 'timeout':
         if (input.timer === 'heartbeat') onHeartbeatTimer(step);
         else if (input.timer === 'hints') onHintsTimer(step);
         else if (input.timer === 'anti-entropy') onAntiEntropyTimer(step);
-        else if (input.timer === 'tend') onTendTimer(step);
+        else if (input.timer === 'tend') onRebalanceTimer(step);
         else onOperationTimer(step, input.timer);
         return;
       case 'invoke':
-        if (!passesOn(step, input.request)) onInvoke(step, input.request);
+        if (!forwardsToOwner(step, input.request)) onInvoke(step, input.request);
         return;
       case 'configure':
-        // Simplified: its ring is the same from the start to the end.
+        // Membership change is not modelled: the ring is fixed.
         return;
       case 'synced':
       case 'returned':
@@ -151,7 +158,7 @@ export const dynamo: Protocol<DynamoTypes> = {
   numbers,
 
   responsible: (state, key) => isOwner(state, key, state.self),
-  // The ring is the same from the start to the end.
+  // The ring is fixed, so there is only one configuration.
   deciders: (state, key) => ({ groups: [walkOf(state.ring, key).owners], since: 0 }),
 
   facts(state) {
@@ -171,13 +178,13 @@ export const dynamo: Protocol<DynamoTypes> = {
   hintsFor: (state) => state.hints.list,
 };
 
-function onOperationTimer(step: Step, timer: `operation/${string}`): void {
+function onOperationTimer(step: DynamoStep, timer: `operation/${string}`): void {
   const [, operation, more] = timer.split('/');
   if (more === undefined) onOperationTimeout(step, Number(operation));
   else onSpeculationTimer(step, Number(operation));
 }
 
-function onMessage(step: Step, from: ReplicaId, message: DynamoMessage): void {
+function onMessage(step: DynamoStep, from: ReplicaId, message: DynamoMessage): void {
   const { state, config, out } = step;
   switch (message.kind) {
     case 'heartbeat':

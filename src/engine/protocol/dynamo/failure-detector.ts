@@ -1,23 +1,22 @@
 /**
- * Who is believed alive (Dynamo §4.8.3). Purely local: a replica that was not heard of for a while
- * is suspected. A wrong belief costs availability or a hint, never correctness.
- * Simplified: heartbeats between all pairs instead of gossip.
+ * The local failure detector (Dynamo §4.8.3): a replica that is silent for too long is suspected. A wrong
+ * suspicion costs availability or a hint, never correctness. Uses all-to-all heartbeats instead of gossip.
  */
 import type { ReplicaId } from '../../model.ts';
 import { heartbeatFor, keepInOrder } from './round-trips.ts';
-import type { DynamoState, Step } from './types.ts';
+import type { DynamoState, DynamoStep } from './types.ts';
 
 export function isAlive(state: DynamoState, replica: ReplicaId): boolean {
   return !state.suspected.has(replica);
 }
 
-/** A fresh replica gives everyone the benefit of the doubt until `suspectAfter`. */
-export function startDetecting({ state, steady }: Step): void {
+/** After a start, assumes that every peer is alive until `suspectAfter` has passed. */
+export function startDetecting({ state, steady }: DynamoStep): void {
   for (const peer of state.peers) state.heardAt[peer] = steady;
 }
 
-/** Any message proves its sender alive. True when it was believed down until now. */
-export function heard({ state, steady, out }: Step, from: ReplicaId): boolean {
+/** Marks a message's sender as alive. Returns true if it was suspected until now. */
+export function markAlive({ state, steady, out }: DynamoStep, from: ReplicaId): boolean {
   state.heardAt[from] = steady;
   if (!state.suspected.delete(from)) return false;
   state.placements = new Map();
@@ -25,7 +24,7 @@ export function heard({ state, steady, out }: Step, from: ReplicaId): boolean {
   return true;
 }
 
-export function onHeartbeatTimer(step: Step): void {
+export function onHeartbeatTimer(step: DynamoStep): void {
   const { state, config, steady, out } = step;
   for (const peer of state.peers) {
     const silent = steady - state.heardAt[peer]!;

@@ -1,21 +1,21 @@
 /**
- * Hinted handoff (Dynamo §4.6): versions kept for an absent replica are handed over once it is
- * believed alive again, and forgotten only when it has acknowledged them.
+ * Hinted handoff (Dynamo §4.6): versions stored for an unreachable replica are sent once it is believed alive
+ * again, and deleted only after it acknowledges them.
  */
 import { INITIAL } from '../../model.ts';
 import type { ReplicaId } from '../../model.ts';
-import { NEVER, owe, settle, tellsAges } from './ages.ts';
+import { NEVER, trackUndelivered, markDelivered, tracksStaleness } from './staleness-bounds.ts';
 import { confirm } from './confirmed.ts';
 import { isAlive } from './failure-detector.ts';
-import { nameOf } from './hints.ts';
+import { hintIdOf } from './hints.ts';
 import { addHint, apply, removeHints, storeHint } from './store.ts';
-import type { Step, Version } from './types.ts';
+import type { DynamoStep, DynamoVersion } from './types.ts';
 
-/** Hints in one message; the acknowledgement asks for the next. */
+/** Maximum hints per handoff message. Each acknowledgement triggers the next batch. */
 const BATCH = 64;
 
-/** Sends the oldest hints kept for `owner`, if any. */
-export function handOff(step: Step, owner: ReplicaId): void {
+/** Sends the oldest batch of hints stored for `owner`, if any. */
+export function sendHints(step: DynamoStep, owner: ReplicaId): void {
   const { state, config, out } = step;
   const versions = state.hints.list
     .filter((hint) => hint.owner === owner)
@@ -24,33 +24,37 @@ export function handOff(step: Step, owner: ReplicaId): void {
   if (versions.length === 0) return;
   out.send(owner, { kind: 'handoff', versions });
   if (config.bug === 'hint-dropped-before-ack') {
-    removeHints(step, owner, versions.map(nameOf));
+    removeHints(step, owner, versions.map(hintIdOf));
   }
 }
 
-export function onHandoff(step: Step, from: ReplicaId, versions: readonly Version[]): void {
+export function onHandoff(
+  step: DynamoStep,
+  from: ReplicaId,
+  versions: readonly DynamoVersion[],
+): void {
   for (const version of versions) apply(step, version);
-  step.out.send(from, { kind: 'handoff-ack', ids: versions.map(nameOf) });
+  step.out.send(from, { kind: 'handoff-ack', ids: versions.map(hintIdOf) });
 }
 
-export function onHandoffAck(step: Step, owner: ReplicaId, ids: readonly number[]): void {
+export function onHandoffAck(step: DynamoStep, owner: ReplicaId, ids: readonly number[]): void {
   const handed = removeHints(step, owner, ids);
   if (handed.length === 0) return;
   for (const { version } of handed) {
-    settle(step, owner, version);
+    markDelivered(step, owner, version);
     confirm(step, owner, version);
   }
   const versions = handed.map(({ version }) => version.value.id);
   step.out.note({ kind: 'hint-handed-off', owner, versions });
-  handOff(step, owner);
+  sendHints(step, owner);
 }
 
 /**
- * Keeps a version for an owner that did not get it, unless that has been down for too long (Cassandra's hint
- * window). Not for stand-ins: what they keep is what the write rests on.
- * Simplified: a replica that restarts begins to count anew.
+ * Stores a hint for an owner that missed a write, unless it has been down longer than the hint window (as in
+ * Cassandra). Not used for sloppy-quorum fallbacks, whose hints count towards the write. Simplification: the
+ * window restarts when this replica does.
  */
-export function hintFor(step: Step, owner: ReplicaId, version: Version): void {
+export function hintFor(step: DynamoStep, owner: ReplicaId, version: DynamoVersion): void {
   const { state, config, steady, out } = step;
   const isGone = !isAlive(state, owner) && steady - state.heardAt[owner]! > config.hintWindow;
   if (!isGone) return storeHint(step, owner, version);
@@ -58,25 +62,25 @@ export function hintFor(step: Step, owner: ReplicaId, version: Version): void {
 }
 
 /**
- * Whoever was down has forgotten what it had not sent to whom. Where answers say how old they are it owes all
- * that it holds to all others, and hands it over. Not in the journal: the next start owes it again.
+ * With staleness bounds on, a restarted replica does not know which writes it had delivered, so it hands off
+ * everything it holds to all peers. Not journaled, since every start repeats it.
  */
-export function oweAll(step: Step): void {
+export function resendAllAfterRestart(step: DynamoStep): void {
   const { state, config, now } = step;
-  if (!tellsAges(config)) return;
+  if (!tracksStaleness(config)) return;
   for (const version of state.store.values()) {
     if (version.value.id === INITIAL) continue;
-    owe(step, version, NEVER);
+    trackUndelivered(step, version, NEVER);
     if (!config.hintedHandoff) continue;
     for (const owner of state.peers) addHint(state, { owner, version, storedAt: now });
   }
-  for (const owner of state.peers) handOff(step, owner);
+  for (const owner of state.peers) sendHints(step, owner);
 }
 
-/** Tries every live owner again: a handoff may have been lost. */
-export function onHintsTimer(step: Step): void {
+/** Retries the handoff to every live owner, in case a message was lost. */
+export function onHintsTimer(step: DynamoStep): void {
   const { state, config, out } = step;
   const owners = new Set(state.hints.list.map(({ owner }) => owner));
-  for (const owner of owners) if (isAlive(state, owner)) handOff(step, owner);
+  for (const owner of owners) if (isAlive(state, owner)) sendHints(step, owner);
   out.setTimer('hints', config.hintInterval, config.hintInterval);
 }

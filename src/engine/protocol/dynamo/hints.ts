@@ -1,24 +1,28 @@
 /**
- * The hints that a replica keeps for others (§4.6), oldest first. A cut leaves thousands of them, so storing
- * one looks at none of the others unless it may be there already.
+ * A replica's hints for others (Dynamo §4.6), oldest first. A partition leaves thousands, so an insert scans the
+ * list only if the hint may be a duplicate.
  */
 import { clientOf } from '../../model.ts';
 import type { ClientId, ReplicaId, VersionId } from '../../model.ts';
-import { merges } from './joining.ts';
-import type { Hint, Hints, Version } from './types.ts';
+import { merges } from './crdt-versions.ts';
+import type { Hint, HintStore, DynamoVersion } from './types.ts';
 
-export const noHints = (): Hints => ({ list: [], latest: [] });
+export const noHints = (): HintStore => ({ list: [], latest: [] });
 
-export const cloneHints = ({ list, latest }: Hints): Hints => ({
+export const cloneHints = ({ list, latest }: HintStore): HintStore => ({
   list: list.slice(),
   latest: latest.map((byClient) => new Map(byClient)),
 });
 
-/** By what a hint is acknowledged: what has been joined to it since is still owed. */
-export const nameOf = ({ value }: Version): number => value.mark ?? value.id;
+/** The id by which a hint is acknowledged. A CRDT uses its `mark`, so later merges stay pending. */
+export const hintIdOf = ({ value }: DynamoVersion): number => value.mark ?? value.id;
 
-/** The hint that this version would take the place of. What merges needs one for a key; else one for a write. */
-export function hintLike(hints: Hints, owner: ReplicaId, version: Version): Hint | undefined {
+/** Finds the hint that this version would replace. There is one hint per key for a CRDT, else one per write. */
+export function hintLike(
+  hints: HintStore,
+  owner: ReplicaId,
+  version: DynamoVersion,
+): Hint | undefined {
   const { key, value } = version;
   if (merges(version)) {
     return hints.list.find((hint) => hint.owner === owner && hint.version.key === key);
@@ -27,23 +31,23 @@ export function hintLike(hints: Hints, owner: ReplicaId, version: Version): Hint
   return hints.list.findLast((hint) => hint.owner === owner && hint.version.value.id === value.id);
 }
 
-/** In place of the one it stands for, if any: an older stamp of it, or what it was joined with. */
-export function putHint(hints: Hints, hint: Hint): void {
+/** Adds a hint, replacing any earlier hint for the same write or CRDT key. */
+export function putHint(hints: HintStore, hint: Hint): void {
   const { owner, version } = hint;
   const old = hintLike(hints, owner, version);
-  if (old) dropHints(hints, owner, [nameOf(old.version)]);
+  if (old) dropHints(hints, owner, [hintIdOf(old.version)]);
   hints.list.push(hint);
   const { id } = version.value;
   const client = clientOf(id);
   if (id > latestOf(hints, owner, client)) (hints.latest[owner] ??= new Map()).set(client, id);
 }
 
-const latestOf = ({ latest }: Hints, owner: ReplicaId, client: ClientId): VersionId =>
+const latestOf = ({ latest }: HintStore, owner: ReplicaId, client: ClientId): VersionId =>
   latest[owner]?.get(client) ?? -Infinity;
 
-/** Drops the hints of these names, and returns them. */
+/** Removes and returns `owner`'s hints with the given ids. */
 export function dropHints(
-  hints: Hints,
+  hints: HintStore,
   owner: ReplicaId,
   names: readonly number[],
 ): readonly Hint[] {
@@ -51,7 +55,7 @@ export function dropHints(
   const dropped: Hint[] = [];
   const kept: Hint[] = [];
   for (const hint of hints.list) {
-    const isNamed = hint.owner === owner && named.has(nameOf(hint.version));
+    const isNamed = hint.owner === owner && named.has(hintIdOf(hint.version));
     (isNamed ? dropped : kept).push(hint);
   }
   hints.list = kept;

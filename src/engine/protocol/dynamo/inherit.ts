@@ -1,34 +1,34 @@
-/** What a replica finds on its disk that has just begun to answer without a majority. */
-import { NO_HISTORY, advance } from '../../causality/version-vector.ts';
+/** Builds a replica's initial Dynamo journal when a service switches from Raft. */
+import { NO_HISTORY, advanceVector } from '../../causality/version-vector.ts';
 import type { HeldVersion, Micros, ReplicaId } from '../../model.ts';
-import { markOf } from './joining.ts';
+import { mergeHashOf } from './crdt-versions.ts';
 import { ringUnder } from './placement.ts';
 import { walkOf } from './ring.ts';
-import type { DynamoConfig, DynamoRecord, Version } from './types.ts';
+import type { DynamoConfig, DynamoRecord, DynamoVersion } from './types.ts';
 
-/** Versions of a log descend from one another: they are the events of one more replica. */
+/** Converts a version from the log. Log versions are totally ordered, so they use one extra vector entry. */
 function versionOf(
   held: HeldVersion,
   { members, kindOf }: DynamoConfig,
   self: ReplicaId,
   at: Micros,
-): Version {
+): DynamoVersion {
   const { key, value, stamp } = held;
   if (kindOf(key).join) {
-    // Nobody knows yet that others hold the same: it counts as a change of this replica's own.
+    // For a CRDT, treat the content as a local change: other replicas are not known to hold it.
     const before = held.merged ?? NO_HISTORY;
     const time = Math.max(at, (before[self] ?? 0) + 1);
-    const merged = advance(before, self, time);
-    const content = { ...value, mark: markOf(merged) };
+    const merged = advanceVector(before, self, time);
+    const content = { ...value, mark: mergeHashOf(merged) };
     return { key, value: content, stamp: [time, self], vector: merged, seen: null, merged };
   }
-  const vector = advance(NO_HISTORY, members.length, stamp[1]);
+  const vector = advanceVector(NO_HISTORY, members.length, stamp[1]);
   return { vector, seen: null, ...held, key, value, stamp };
 }
 
 /**
- * Its own versions, and hints for the owners of the others. What was noted at the change is news to everybody,
- * and is not left to be found by comparing.
+ * Returns records for the versions that this replica owns, and hints for the rest. Data types with `move` also get
+ * hints for all other owners, so that the switch's changes need not wait for anti-entropy.
  */
 export function inherit(
   self: ReplicaId,

@@ -1,35 +1,34 @@
 /**
- * Consistency levels (Cassandra; Dynamo's R and W are the integers): how many replicas, and where,
- * an operation must hear from. A quorum is counted over the replicas a key should have, never over
- * those that happen to be reachable.
+ * A consistency level as in Cassandra, or an integer as Dynamo's R and W: how many replicas must respond, and
+ * where. Quorums are counted over all of a key's owners, not just the reachable ones.
  */
-import type { Level as LevelName } from '../../format/level.ts';
+import type { ConsistencyLevelName as LevelName } from '../../validation/level.ts';
 import type { ReplicaId } from '../../model.ts';
 
-export type Level = LevelName | number;
+export type ConsistencyLevel = LevelName | number;
 
-/** `need` of the `of` replicas in `region` (null = anywhere). */
-export interface Share {
+/** Requires `need` of the `of` replicas in `region` (null means any region). */
+export interface RegionQuorum {
   readonly region: string | null;
   readonly need: number;
   readonly of: number;
 }
-/** All shares must be met. */
-export type Requirement = readonly Share[];
+/** The quorums that an operation must all meet. */
+export type Requirement = readonly RegionQuorum[];
 
 export type RegionOf = (replica: ReplicaId) => string;
 
 const majority = (of: number): number => Math.floor(of / 2) + 1;
 
-/** What `level` asks for when `owners` are the key's replicas and the coordinator is in `local`. */
+/** Returns what `level` requires, given the key's `owners` and the coordinator's region `local`. */
 export function requirement(
-  level: Level,
+  level: ConsistencyLevel,
   owners: readonly ReplicaId[],
   regionOf: RegionOf,
   local: string,
 ): Requirement {
   const anywhere = (need: number): Requirement => [{ region: null, need, of: owners.length }];
-  const inRegion = (region: string, need: (of: number) => number): Share => {
+  const inRegion = (region: string, need: (of: number) => number): RegionQuorum => {
     const of = owners.filter((owner) => regionOf(owner) === region).length;
     return { region, need: need(of), of };
   };
@@ -55,7 +54,7 @@ export function requirement(
   }
 }
 
-/** The first share that `replicas` do not meet, with how many of them count; null when all are. */
+/** Returns the counts of the first quorum that `replicas` do not meet; null if all are met. */
 export function shortage(
   required: Requirement,
   replicas: readonly ReplicaId[],
@@ -71,7 +70,7 @@ export function shortage(
   return null;
 }
 
-/** The earliest of `replicas`, in their order, that together meet `required`. */
+/** Returns just enough of `replicas` to meet `required`, preferring earlier ones. */
 export function justEnough(
   required: Requirement,
   replicas: readonly ReplicaId[],

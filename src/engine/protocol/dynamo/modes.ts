@@ -1,6 +1,6 @@
-import type { Rule } from '../record.ts';
+import type { ModePreset } from '../record.ts';
 
-/** ap repairs after the answer, as Dynamo does; tunable before it, as Cassandra does. */
+/** Dynamo's mode presets. `ap` does read repair after replying, like Dynamo; `tunable` before, like Cassandra. */
 export const DYNAMO_MODES = {
   ap: {
     protocol: 'dynamo',
@@ -20,4 +20,4 @@ export const DYNAMO_MODES = {
     quorum: 'strict',
     readRepair: 'blocking',
   },
-} as const satisfies Record<string, Rule>;
+} as const satisfies Record<string, ModePreset>;

@@ -1,90 +1,100 @@
-/** How a coordinator makes a version: value, stamp, causal history. */
+/** Creates new versions at a coordinator: value, timestamp and version vector. */
 import type { Stamp } from '../../causality/stamp.ts';
-import { NO_HISTORY, advance, join } from '../../causality/version-vector.ts';
-import type { At, Limited } from '../../data/record.ts';
+import { NO_HISTORY, advanceVector, joinVectors } from '../../causality/version-vector.ts';
+import type { ChangeContext, Limited } from '../../datatypes/record.ts';
 import { isBare, unboxed } from '../../model.ts';
 import type { Content, Micros, Operation, Request } from '../../model.ts';
-import { othersOf } from './confirmed.ts';
-import { changed, joined } from './joining.ts';
-import type { MergingVersion } from './joining.ts';
+import { peerContentsOf } from './confirmed.ts';
+import { withLocalChange, joinVersions } from './crdt-versions.ts';
+import type { MergingVersion } from './crdt-versions.ts';
 import { stored } from './store.ts';
-import type { Step, Version } from './types.ts';
+import type { DynamoStep, DynamoVersion } from './types.ts';
 
 /**
- * `base` is the version an update or cas saw; null for a blind write. `dated`: a time to stamp it with,
- * whatever is held or was read; null = as it should be.
+ * Creates a version. `base` is the version read by an update or compare-and-set; null for a blind write. `dated`
+ * forces the timestamp, for an injected bug.
  */
 export function newVersion(
-  step: Step,
+  step: DynamoStep,
   request: Request,
   content: Content,
-  base: Version | null,
+  base: DynamoVersion | null,
   dated: Micros | null = null,
-): Version {
+): DynamoVersion {
   const { state } = step;
   const { key } = request.op;
   const stamp: Stamp = dated === null ? nextStamp(step, request, base) : [dated, state.self];
-  const held = join(state.contexts.get(key) ?? NO_HISTORY, base?.vector ?? NO_HISTORY);
+  const held = joinVectors(state.contexts.get(key) ?? NO_HISTORY, base?.vector ?? NO_HISTORY);
   return {
     key,
     value: isBare(content)
       ? { id: request.id, data: content.data }
       : { id: request.id, ...content },
     stamp,
-    vector: advance(held, state.self, stamp[0]),
+    vector: advanceVector(held, state.self, stamp[0]),
     seen: base?.value ?? null,
   };
 }
 
 type Update = Extract<Operation, { f: 'update' }>;
 
-function whoseChange({ state, config, now }: Step, { id, client, shown }: Request): At {
+function changeContext(
+  { state, config, now }: DynamoStep,
+  { id, client, shown }: Request,
+): ChangeContext {
   const at = { id, replica: state.self, copies: config.members.length, client, now };
   return shown ? { ...at, shown } : at;
 }
 
-/** What a change makes of the version that was read, or the limit that refuses it. Null: the answer is no. */
+/** Applies a change to the version read. Returns the new version, the limit that refuses it, or null if declined. */
 export function changedVersion(
-  step: Step,
+  step: DynamoStep,
   request: Request,
   { key, change }: Update,
-  read: Version,
+  read: DynamoVersion,
   dated: Micros | null,
-): Version | Limited | null {
+): DynamoVersion | Limited | null {
   const { change: changing, limited } = step.config.kindOf(key);
-  const content = changing(read.value, change, whoseChange(step, request));
+  const content = changing(read.value, change, changeContext(step, request));
   if (!content) return limited?.(read.value, change) ?? null;
   return newVersion(step, request, content, read, dated);
 }
 
 /**
- * What a change makes of a key that merges: of all that was read and all that is here, so that no change of
- * this coordinator's is missing from its next. Refusals are as above.
+ * Like `changedVersion`, for a CRDT. Joins the version read with the local one first, so that the result includes
+ * all of this coordinator's earlier changes.
  */
 export function mergingVersion(
-  step: Step,
+  step: DynamoStep,
   request: Request,
   { key, change }: Update,
   read: MergingVersion,
 ): MergingVersion | Limited | null {
   const { state, config } = step;
-  const base = joined(read, stored(state, config, key) as MergingVersion, config);
+  const base = joinVersions(read, stored(state, config, key) as MergingVersion, config);
   const { change: changing, join: joining, limited, needsOthers } = config.kindOf(key);
-  // What its client has seen may not have come here yet. It needs no mention in `merged`: whoever takes in
-  // this change takes that in with it.
+  // Join what the client has seen, which may not have arrived here yet. `merged` need not list it, since it
+  // travels with this change.
   const { shown } = request;
   const known = shown ? joining!(base.value, shown) : base.value;
-  const at = { ...whoseChange(step, request), ...(needsOthers && { others: othersOf(step, key) }) };
+  const at = {
+    ...changeContext(step, request),
+    ...(needsOthers && { others: peerContentsOf(step, key) }),
+  };
   const content = changing(known, change, at);
   if (!content) return limited?.(known, change) ?? null;
-  return changed(base, request, content, state.self, nextStamp(step, request, base));
+  return withLocalChange(base, request, content, state.self, nextStamp(step, request, base));
 }
 
 /**
- * Strictly increasing per coordinator. Unless it goes by its bare clock, a coordinator also passes every stamp it
- * holds or has read for the key, so that whoever overwrites what it saw does supersede it, whatever its clock says.
+ * Returns a timestamp that strictly increases per coordinator. Unless `bareClock` or client stamps are on, it also
+ * exceeds every stamp held or read for the key, so the write wins despite clock skew.
  */
-function nextStamp({ state, config, now }: Step, request: Request, base: Version | null): Stamp {
+function nextStamp(
+  { state, config, now }: DynamoStep,
+  request: Request,
+  base: DynamoVersion | null,
+): Stamp {
   const own = Math.max(now, state.lastStamp + 1);
   if (config.stamp === 'client' || config.bareClock) {
     state.lastStamp = own;

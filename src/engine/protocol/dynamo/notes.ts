@@ -1,8 +1,8 @@
-/** Why Dynamo's replicas act: kinds with parameters, never sentences. */
+/** The recorded reasons for a Dynamo replica's steps: kinds and parameters, never display text. */
 import type { Key, OperationId, ReplicaId, VersionId } from '../../model.ts';
 
 export type DynamoNote =
-  /** A coordinator starts a phase of an operation; `asked` are the replicas it rests on. */
+  /** A coordinator starts an operation's read or write phase on the replicas `asked`. */
   | {
       readonly kind: 'coordinated';
       readonly operation: OperationId;
@@ -10,7 +10,7 @@ export type DynamoNote =
       readonly phase: 'read' | 'write';
       readonly asked: readonly ReplicaId[];
     }
-  /** Refused before anything was sent: too few live replicas known. */
+  /** The request was refused before sending, because too few replicas are believed alive. */
   | {
       readonly kind: 'unavailable';
       readonly operation: OperationId;
@@ -26,7 +26,7 @@ export type DynamoNote =
       readonly key: Key;
       readonly by: readonly ReplicaId[];
     }
-  /** Too few answers in time; a write may still have its effect. */
+  /** Too few replicas responded in time. A write may still take effect. */
   | {
       readonly kind: 'timed-out';
       readonly operation: OperationId;
@@ -45,7 +45,7 @@ export type DynamoNote =
       readonly owner: ReplicaId;
       readonly versions: readonly VersionId[];
     }
-  /** Its owner has been down for too long. */
+  /** No hint was stored, because the owner has been down longer than the hint window. */
   | {
       readonly kind: 'no-hint';
       readonly owner: ReplicaId;
@@ -58,7 +58,7 @@ export type DynamoNote =
       readonly version: VersionId;
       readonly replicas: readonly ReplicaId[];
     }
-  /** One of two versions is thrown away although the kept one does not descend from it. */
+  /** Last-write-wins dropped a version that the winner does not descend from. */
   | {
       readonly kind: 'superseded';
       readonly key: Key;
@@ -74,7 +74,7 @@ export type DynamoNote =
   | { readonly kind: 'suspected'; readonly replica: ReplicaId }
   | { readonly kind: 'alive-again'; readonly replica: ReplicaId };
 
-/** Every kind of note; each must be seen in a golden trace. */
+/** All note kinds. Each must occur in a golden trace. */
 export const DYNAMO_NOTES = [
   'coordinated',
   'unavailable',

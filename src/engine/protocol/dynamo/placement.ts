@@ -1,27 +1,27 @@
 /**
- * Whom an operation may rest on. Strict: the key's own replicas. Sloppy (Dynamo §4.6): the first n
- * healthy replicas of the ring walk, some of them standing in for owners that are down.
+ * Chooses the replicas for an operation. Strict quorum: the key's owners. Sloppy (Dynamo §4.6): the first n live
+ * replicas on the ring, with fallbacks for owners that are down.
  */
 import { hashIntegers } from '../../causality/hash.ts';
 import type { Key, OperationId, ReplicaId } from '../../model.ts';
 import { isAlive } from './failure-detector.ts';
 import { justEnough, requirement } from './levels.ts';
-import type { Level, RegionOf, Requirement } from './levels.ts';
+import type { ConsistencyLevel, RegionOf, Requirement } from './levels.ts';
 import { ringOf, walkOf } from './ring.ts';
-import type { Ring, Walk } from './ring.ts';
+import type { Ring, PreferenceList } from './ring.ts';
 import { rankOf } from './round-trips.ts';
-import type { DynamoConfig, DynamoState, Placed, Placement, Step, Target } from './types.ts';
+import type { DynamoConfig, DynamoState, Placed, Placement, DynamoStep, Target } from './types.ts';
 
-/** One for all replicas of a service: what is looked up at nearly every step stays in the processor's cache. */
+/** One ring shared by all replicas of a service, so that it stays in the CPU cache. */
 const rings = new WeakMap<DynamoConfig, Ring>();
 
-/** The ring of a configuration: so many copies of a key anywhere, or so many in every region. */
+/** Returns the cached hash ring for a configuration. */
 export function ringUnder(config: DynamoConfig): Ring {
   const known = rings.get(config);
   if (known) return known;
   const { members, outside, n, perRegion, regions } = config;
-  const keepers = members.filter((member) => !outside.includes(member));
-  const ring = ringOf(keepers, n, perRegion === null ? null : { copies: perRegion, regions });
+  const storing = members.filter((member) => !outside.includes(member));
+  const ring = ringOf(storing, n, perRegion === null ? null : { copies: perRegion, regions });
   rings.set(config, ring);
   return ring;
 }
@@ -30,7 +30,7 @@ export function regionOf(config: DynamoConfig): RegionOf {
   return (replica) => config.regions[replica] ?? '';
 }
 
-/** Who counts as near until round trips are measured. */
+/** The initial proximity order, used until round trips have been measured. */
 export function ownRegionFirst(self: ReplicaId, config: DynamoConfig): DynamoState['nearness'] {
   const region = regionOf(config);
   const isNear = (replica: ReplicaId): boolean => region(replica) === region(self);
@@ -38,9 +38,9 @@ export function ownRegionFirst(self: ReplicaId, config: DynamoConfig): DynamoSta
   return [others.filter(isNear), others.filter((replica) => !isNear(replica))];
 }
 
-/** Who takes a copy of a key with this walk while only `isUp` are healthy; ring order. */
-export function placed(
-  { owners, standIns }: Walk,
+/** Assigns each of a key's owners to a live replica (itself or a fallback), in ring order. */
+export function placeReplicas(
+  { owners, standIns }: PreferenceList,
   config: DynamoConfig,
   isUp: (replica: ReplicaId) => boolean,
 ): Placed {
@@ -48,16 +48,16 @@ export function placed(
   const unplaced: ReplicaId[] = [];
   const healthyStandIns = config.quorum === 'sloppy' ? standIns.filter(isUp) : [];
   for (const owner of owners.filter((replica) => !isUp(replica))) {
-    const replica = standInFor(owner, healthyStandIns, regionOf(config));
+    const replica = takeFallback(owner, healthyStandIns, regionOf(config));
     if (replica === undefined) unplaced.push(owner);
     else targets.push({ replica, owner });
   }
   return { targets, unplaced };
 }
 
-/** The replicas an operation on `key` goes to, as far as this replica knows who is alive. */
-export function placementOf({ state, config }: Step, key: Key): Placement {
-  // A switch of mode may leave the state and change the levels.
+/** The replicas that an operation on `key` goes to, given which are believed alive. Cached. */
+export function placementOf({ state, config }: DynamoStep, key: Key): Placement {
+  // A mode switch may keep the state but change the levels, so clear the cache.
   if (state.placedUnder !== config) {
     state.placedUnder = config;
     state.placements = new Map();
@@ -71,7 +71,7 @@ export function placementOf({ state, config }: Step, key: Key): Placement {
 
 function placementNow(state: DynamoState, config: DynamoConfig, key: Key): Placement {
   const walk = walkOf(state.ring, key);
-  const { targets, unplaced } = placed(walk, config, (replica) => isAlive(state, replica));
+  const { targets, unplaced } = placeReplicas(walk, config, (replica) => isAlive(state, replica));
   const nearest = nearestFirst(state, targets);
   const live = nearest.map(({ replica }) => replica);
   const region = regionOf(config);
@@ -86,8 +86,8 @@ function placementNow(state: DynamoState, config: DynamoConfig, key: Key): Place
   };
 }
 
-/** Takes out the next stand-in: one of the owner's own region, where there is one. */
-function standInFor(
+/** Removes and returns the next fallback replica, preferring the owner's region. */
+function takeFallback(
   owner: ReplicaId,
   healthy: ReplicaId[],
   region: RegionOf,
@@ -96,12 +96,12 @@ function standInFor(
   return healthy.splice(Math.max(0, near), 1)[0];
 }
 
-/** What the level asks for on a key, counted over its owners, live or not. */
+/** The quorums that `level` requires for a key, counted over all its owners, live or not. */
 function requiredBy(
   state: DynamoState,
   config: DynamoConfig,
-  { owners }: Walk,
-  level: Level,
+  { owners }: PreferenceList,
+  level: ConsistencyLevel,
 ): Requirement {
   const counted =
     config.bug === 'quorum-of-reachable' ? owners.filter((owner) => isAlive(state, owner)) : owners;
@@ -109,7 +109,7 @@ function requiredBy(
   return requirement(level, counted, region, region(state.self));
 }
 
-/** The live replicas that one phase of an operation is sent to: all, or just enough for its level. */
+/** The live replicas that a read or write phase is sent to: all, or just enough for its level. */
 export function sentTo(
   { live, required, enough }: Placement,
   config: DynamoConfig,
@@ -123,15 +123,15 @@ export function sentTo(
   return justEnough(required[phase], shuffled(live, by), regionOf(config));
 }
 
-/** In an order drawn for `by`: a hash, since a step has no dice. */
+/** Shuffles deterministically by hashing `by`, since a step has no random source. */
 function shuffled(replicas: readonly ReplicaId[], by: readonly number[]): readonly ReplicaId[] {
   const draws = new Map(replicas.map((replica) => [replica, hashIntegers([...by, replica])]));
   return replicas.toSorted((a, b) => draws.get(a)! - draws.get(b)!);
 }
 
 /**
- * The coordinator itself, then owners, then stand-ins, which know no more than what was written since they
- * stand in; each by round trip, and in ring order where that is the same.
+ * Orders targets: the coordinator, then owners, then fallbacks (which hold only recent writes). Within each group
+ * by round trip, then ring order.
  */
 function nearestFirst(state: DynamoState, targets: readonly Target[]): readonly Target[] {
   const standsIn = ({ replica, owner }: Target): number =>

@@ -1,15 +1,15 @@
-/** Read repair: a replica that returned an older version to a read is sent the newest. */
+/** Read repair: sends the newest version to replicas that returned an older one. */
 import type { OperationId, ReplicaId } from '../../model.ts';
-import { merges } from './joining.ts';
+import { merges } from './crdt-versions.ts';
 import { apply, newestOf, supersedes } from './store.ts';
-import type { DynamoConfig, ReadAnswer, Step, Version } from './types.ts';
+import type { DynamoConfig, ReadAnswer, DynamoStep, DynamoVersion } from './types.ts';
 
-/** The version that all should have, and who returned another. */
-export function compared(
+/** Returns the newest version among the replies, and the replicas that returned an older one. */
+export function findStaleReplicas(
   answers: readonly ReadAnswer[],
   config: DynamoConfig,
-): { readonly right: Version; readonly stale: readonly ReplicaId[] } {
-  const beats = (a: Version, b: Version): boolean =>
+): { readonly right: DynamoVersion; readonly stale: readonly ReplicaId[] } {
+  const beats = (a: DynamoVersion, b: DynamoVersion): boolean =>
     config.bug === 'repair-writes-older' ? supersedes(b, a, config) : supersedes(a, b, config);
   const versions = answers.map(({ version }) => version);
   const right = versions.some(merges)
@@ -20,18 +20,18 @@ export function compared(
 }
 
 /**
- * Repairs `stale`; this replica itself at once. Returns the others, which will acknowledge to
- * `operation` when that is not 0.
+ * Repairs the `stale` replicas, the local one at once. Returns the remote ones, which acknowledge unless
+ * `operation` is 0.
  */
 export function repair(
-  step: Step,
-  newest: Version,
+  step: DynamoStep,
+  newest: DynamoVersion,
   stale: readonly ReplicaId[],
   operation: OperationId,
 ): readonly ReplicaId[] {
   if (stale.length === 0) return stale;
   const { state, out } = step;
-  const version = faithful(step, newest);
+  const version = withRepairStamp(step, newest);
   out.note({
     kind: 'read-repaired',
     key: version.key,
@@ -39,27 +39,30 @@ export function repair(
     replicas: stale,
   });
   const others = stale.filter((replica) => replica !== state.self);
-  if (others.length < stale.length) take(step, version);
+  if (others.length < stale.length) applyRepair(step, version);
   for (const replica of others) out.send(replica, { kind: 'read-repair', operation, version });
   return others;
 }
 
 export function onReadRepair(
-  step: Step,
+  step: DynamoStep,
   from: ReplicaId,
   operation: OperationId,
-  version: Version,
+  version: DynamoVersion,
 ): void {
-  take(step, version);
+  applyRepair(step, version);
   if (operation !== 0) step.out.send(from, { kind: 'read-repair-ack', operation });
 }
 
-/** The mistake that sends the older version also writes it over the newer one. */
-const take = (step: Step, version: Version): void =>
+/** Applies a repair. The injected bug `repair-writes-older` overwrites even a newer version. */
+const applyRepair = (step: DynamoStep, version: DynamoVersion): void =>
   apply(step, version, step.config.bug === 'repair-writes-older');
 
-/** A repair spreads an old write, it does not make a new one: the stamp stays. */
-function faithful({ state, config, now }: Step, version: Version): Version {
+/** A repair must keep the version's original timestamp. Only the injected bug restamps it. */
+function withRepairStamp(
+  { state, config, now }: DynamoStep,
+  version: DynamoVersion,
+): DynamoVersion {
   if (config.bug !== 'read-repair-writes-new-stamp') return version;
   return { ...version, stamp: [now, state.self] };
 }

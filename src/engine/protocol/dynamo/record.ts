@@ -1,25 +1,25 @@
-/** Dynamo: each key is kept by some of the replicas, and the newest version wins. */
+/** Dynamo's `ProtocolRecord`: its settings, how replicas are built, and how it switches mode. */
 import { newestOfEach } from '../../causality/stamp.ts';
-import type { Ground, ProtocolRecord } from '../record.ts';
-import { ageHere, tellsAges } from './ages.ts';
+import type { ProtocolSetup, ProtocolRecord } from '../record.ts';
+import { ageHere, tracksStaleness } from './staleness-bounds.ts';
 import { dynamo as protocol } from './dynamo.ts';
 import { inherit } from './inherit.ts';
-import { dynamoInside } from './inside.ts';
-import type { Level } from './levels.ts';
-import { merges } from './joining.ts';
+import { inspectDynamo } from './inspect.ts';
+import type { ConsistencyLevel } from './levels.ts';
+import { merges } from './crdt-versions.ts';
 import { DYNAMO_MODES } from './modes.ts';
-import { DYNAMO_ORIGINALS } from './originals.ts';
-import { powersOf, walkUnder } from './powers.ts';
+import { DYNAMO_UPSTREAM_DEFAULTS } from './upstream-defaults.ts';
+import { quorumAbilitiesOf, walkUnder } from './quorum-math.ts';
 import { newestOf } from './store.ts';
-import type { DynamoConfig, DynamoState, Version } from './types.ts';
-import { configUnder, syncIntervalUnder } from './under.ts';
-import { checkDynamo, dynamoWritten } from './written.ts';
-import type { DynamoWritten } from './written.ts';
+import type { DynamoConfig, DynamoState, DynamoVersion } from './types.ts';
+import { resolveDynamoConfig, resolveSyncInterval } from './resolve-config.ts';
+import { checkDynamo, dynamoSettingsSchema } from './settings-schema.ts';
+import type { DynamoScenarioSettings } from './settings-schema.ts';
 
-/** Anti-entropy waits up to a quarter longer than its interval says. */
+/** Jitter can make the anti-entropy interval up to a quarter longer. */
 const SPREAD = 1.25;
 
-function settles({
+function convergenceBound({
   antiEntropyInterval,
   hintedHandoff,
   hintInterval,
@@ -30,26 +30,30 @@ function settles({
   readRepair,
 }: DynamoConfig): number {
   const noticed = heartbeat + suspectAfter;
-  // Whoever was silent gets a hint once the write has timed out.
+  // A silent replica gets a hint only after the write has timed out.
   const hints = hintedHandoff ? writeTimeout + hintInterval : 0;
-  // Peers take turns.
+  // Anti-entropy visits one peer per round.
   const compared = SPREAD * antiEntropyInterval * (members.length - 1);
   if (hints + compared === 0) return readRepair === 'off' ? noticed : Infinity;
   return noticed + hints + compared;
 }
 
-/** With fewer copies than replicas the ring decides who keeps a key. */
-function keepers(ground: Ground, key: string): readonly number[] {
-  const { n, perRegion, coordinator } = ground.settings as DynamoWritten;
+/** The replicas that store a key: all of them, unless the ring selects a subset. */
+function ownersOf(setup: ProtocolSetup, key: string): readonly number[] {
+  const { n, perRegion, coordinator } = setup.settings as DynamoScenarioSettings;
   const everywhere = n === undefined && perRegion === undefined && coordinator !== 'outside';
-  return everywhere ? [...ground.hosts.keys()] : walkUnder(configUnder(ground), key).owners;
+  return everywhere ? [...setup.hosts.keys()] : walkUnder(resolveDynamoConfig(setup), key).owners;
 }
 
-/** Its own copy answers at once where every host has one and one answer is enough. */
-function asksSomeOf(ground: Ground): boolean {
-  const { n, perRegion, readFanout, writeFanout, read, write, outside } = configUnder(ground);
-  const atHome = n === ground.hosts.length && perRegion === null && outside.length === 0;
-  const isOne = (level: Level): boolean => ['ONE', 'LOCAL_ONE', 1].includes(level);
+/**
+ * True if a coordinator must choose among remote replicas. Not so if every host stores the key and one reply is
+ * enough.
+ */
+function picksNearestReplicas(setup: ProtocolSetup): boolean {
+  const { n, perRegion, readFanout, writeFanout, read, write, outside } =
+    resolveDynamoConfig(setup);
+  const atHome = n === setup.hosts.length && perRegion === null && outside.length === 0;
+  const isOne = (level: ConsistencyLevel): boolean => ['ONE', 'LOCAL_ONE', 1].includes(level);
   const some = [
     ...(readFanout === 'quorum' ? [read] : []),
     ...(writeFanout === 'quorum' ? [write] : []),
@@ -58,12 +62,12 @@ function asksSomeOf(ground: Ground): boolean {
 }
 
 const corrected: ProtocolRecord['corrected'] = {
-  'nearest-copies': asksSomeOf,
+  'nearest-copies': picksNearestReplicas,
   'kept-notes': ({ settings }, duration) =>
-    ((settings as DynamoWritten).hintWindow ?? Infinity) < duration,
-  'notes-in-turn': ({ settings }) => (settings as DynamoWritten).handOffAt === 'interval',
+    ((settings as DynamoScenarioSettings).hintWindow ?? Infinity) < duration,
+  'notes-in-turn': ({ settings }) => (settings as DynamoScenarioSettings).handOffAt === 'interval',
   'bare-clock': ({ settings }) => {
-    const { bareClock, stamp } = settings as DynamoWritten;
+    const { bareClock, stamp } = settings as DynamoScenarioSettings;
     return bareClock === true && stamp !== 'client';
   },
 };
@@ -72,51 +76,51 @@ export const dynamo = {
   name: protocol.name,
   agreesBy: protocol.agreesBy,
   modes: DYNAMO_MODES,
-  settings: dynamoWritten,
+  settings: dynamoSettingsSchema,
   check: checkDynamo,
-  originals: DYNAMO_ORIGINALS,
+  originals: DYNAMO_UPSTREAM_DEFAULTS,
   corrected,
-  build: (ground) => {
-    const config = configUnder(ground);
-    const syncInterval = syncIntervalUnder(ground);
-    return { protocol, configs: ground.hosts.map(() => config), syncInterval };
+  build: (setup) => {
+    const config = resolveDynamoConfig(setup);
+    const syncInterval = resolveSyncInterval(setup);
+    return { protocol, configs: setup.hosts.map(() => config), syncInterval };
   },
-  inside: (state) => dynamoInside(state as DynamoState),
-  keepers,
-  deciders: keepers,
-  powers: (ground, key, joined) => {
-    const config = configUnder(ground);
+  inside: (state) => inspectDynamo(state as DynamoState),
+  keepers: ownersOf,
+  deciders: ownersOf,
+  powers: (setup, key, joined) => {
+    const config = resolveDynamoConfig(setup);
     const walk = walkUnder(config, key);
     return joined.map((member) =>
-      powersOf(config, walk, member, (replica) => joined.includes(replica)),
+      quorumAbilitiesOf(config, walk, member, (replica) => joined.includes(replica)),
     );
   },
-  age: (ground, state, steady) => {
-    const config = configUnder(ground);
-    if (!tellsAges(config)) return undefined;
+  age: (setup, state, steady) => {
+    const config = resolveDynamoConfig(setup);
+    if (!tracksStaleness(config)) return undefined;
     const age = ageHere({ state: state as DynamoState, steady });
     if (age > config.darkAfter) return null;
     return config.age && age < Infinity ? age : undefined;
   },
-  heartbeat: (ground) => configUnder(ground).heartbeat,
-  settles: (ground) => settles(configUnder(ground)),
-  leave: (was, ground) => {
+  heartbeat: (setup) => resolveDynamoConfig(setup).heartbeat,
+  settles: (setup) => convergenceBound(resolveDynamoConfig(setup)),
+  leave: (was, setup) => {
     const hints = was.protocol.hintsFor(was.state!).map(({ version }) => version);
-    const all = [...was.protocol.versions(was.state!), ...hints] as Version[];
+    const all = [...was.protocol.versions(was.state!), ...hints] as DynamoVersion[];
     const chosen = newestOfEach(all.filter((version) => !merges(version)));
     const merging = all.filter(merges);
     const keys = [...new Set(merging.map(({ key }) => key))];
     const joined = keys.map((key) =>
       newestOf(
         merging.filter((version) => version.key === key),
-        configUnder(ground),
+        resolveDynamoConfig(setup),
       ),
     );
     return [...chosen, ...joined];
   },
-  enter: (ground, at) => {
-    const config = configUnder(ground);
-    const successor = { protocol, config, syncInterval: syncIntervalUnder(ground) };
+  enter: (setup, at) => {
+    const config = resolveDynamoConfig(setup);
+    const successor = { protocol, config, syncInterval: resolveSyncInterval(setup) };
     return {
       again: { ...successor, journal: null },
       from: (replica, versions) => ({
@@ -125,4 +129,4 @@ export const dynamo = {
       }),
     };
   },
-} satisfies ProtocolRecord<DynamoWritten>;
+} satisfies ProtocolRecord<DynamoScenarioSettings>;

@@ -1,13 +1,12 @@
 /**
- * Consistent hashing (Dynamo §4.2, §4.3): every replica owns points on a ring; a key belongs to the
- * first n distinct replicas clockwise of its own point, or to the first few of each region (§4.6:
- * "across multiple data centers"; Cassandra's NetworkTopologyStrategy). The walk goes on past them:
- * who comes next stands in when one of the first is down.
+ * Consistent hashing (Dynamo §4.2, §4.3). A key's owners are the first n distinct replicas clockwise from its
+ * hash, or the first few in each region (§4.6; Cassandra's NetworkTopologyStrategy). The replicas after them are
+ * its fallbacks.
  */
-import { hashText } from '../../causality/hash.ts';
+import { hashText32 } from '../../causality/hash.ts';
 import type { Key, ReplicaId } from '../../model.ts';
 
-/** Virtual nodes of each replica: enough for an even share, cheap to walk. */
+/** Virtual nodes per replica: enough to balance the load, few enough to walk cheaply. */
 const POINTS_PER_REPLICA = 32;
 
 interface Point {
@@ -15,21 +14,21 @@ interface Point {
   readonly replica: ReplicaId;
 }
 
-/** Copies of each key in every region. */
+/** Replication by region: `copies` replicas of each key in every region. */
 export interface PerRegion {
   readonly copies: number;
-  /** Region of each replica, by its id. */
+  /** The region of each replica, indexed by replica id. */
   readonly regions: readonly string[];
 }
 
 export interface Ring {
-  /** In ring order. */
+  /** The virtual nodes, in ring order. */
   readonly points: readonly Point[];
-  /** Copies of each key, wherever they are; not used with `perRegion`. */
+  /** Replication factor. Ignored if `perRegion` is set. */
   readonly n: number;
   readonly perRegion: PerRegion | null;
-  /** Walks already made. A pure function of points and n, so all clones may share it. */
-  readonly walks: Map<Key, Walk>;
+  /** Cache of preference lists by key. They depend only on the ring, so clones share the cache. */
+  readonly walks: Map<Key, PreferenceList>;
 }
 
 export function ringOf(
@@ -40,7 +39,7 @@ export function ringOf(
   const points = members
     .flatMap((replica) =>
       Array.from({ length: POINTS_PER_REPLICA }, (_, index) => ({
-        at: hashText(`${replica}:${index}`),
+        at: hashText32(`${replica}:${index}`),
         replica,
       })),
     )
@@ -48,26 +47,26 @@ export function ringOf(
   return { points, n, perRegion, walks: new Map() };
 }
 
-/** A key's own replicas, in the order of its walk; the others stand in, in this order. */
-export interface Walk {
+/** A key's preference list: its owners, then its fallback replicas, both in ring order. */
+export interface PreferenceList {
   readonly owners: readonly ReplicaId[];
   readonly standIns: readonly ReplicaId[];
-  /** By replica. */
+  /** Indexed by replica id. */
   readonly isOwner: readonly boolean[];
 }
 
-/** All replicas in the order in which the ring meets them from the key on. */
+/** All replicas in ring order, starting from the key's hash. */
 export function preferenceOrder(ring: Ring, key: Key): readonly ReplicaId[] {
-  const from = hashText(key);
+  const from = hashText32(key);
   const ahead = ring.points.filter(({ at }) => at >= from);
   return [...new Set([...ahead, ...ring.points].map(({ replica }) => replica))];
 }
 
-export function walkOf(ring: Ring, key: Key): Walk {
+export function walkOf(ring: Ring, key: Key): PreferenceList {
   return ring.walks.get(key) ?? firstWalk(ring, key);
 }
 
-function firstWalk(ring: Ring, key: Key): Walk {
+function firstWalk(ring: Ring, key: Key): PreferenceList {
   const order = preferenceOrder(ring, key);
   const owners = ownersOf(ring, order);
   const isOwner = Array.from({ length: Math.max(...order) + 1 }, (_, id) => owners.includes(id));

@@ -1,28 +1,27 @@
 /**
- * How far the other replicas are, so that a coordinator asks the nearest, as Cassandra's dynamic snitch
- * has it. Every heartbeat brings back the time of the last one that went the other way, like TCP's time
- * stamps (RFC 7323), and round trips are smoothed like those of TCP (RFC 6298, section 2).
- * Simplified: the snitch times reads, and so notices slow machines, too.
+ * Measures round trips to peers so that a coordinator can ask the nearest, like Cassandra's dynamic snitch.
+ * Heartbeats echo timestamps (RFC 7323), and times are smoothed as in TCP (RFC 6298, section 2). Simplification:
+ * the real snitch times reads, so it also detects slow hosts.
  */
 import type { Micros, ReplicaId } from '../../model.ts';
-import { tellsAges, upToFor } from './ages.ts';
-import type { DynamoConfig, DynamoState, Heartbeat, Step, Way } from './types.ts';
+import { tracksStaleness, upToFor } from './staleness-bounds.ts';
+import type { DynamoConfig, DynamoState, Heartbeat, DynamoStep, PeerRoute } from './types.ts';
 
-/** Farther than any round trip. */
+/** Longer than any real round trip. */
 const FAR: Micros = 1e15;
-/** Not measured yet: it may be anywhere. */
-export const NOT_HEARD: Way = { sentAt: null, heardAt: 0, roundTrip: FAR, spread: FAR };
+/** The initial estimate for a peer that has not been heard from. */
+export const NOT_HEARD: PeerRoute = { sentAt: null, heardAt: 0, roundTrip: FAR, spread: FAR };
 
-export function heartbeatFor(step: Step, peer: ReplicaId): Heartbeat {
+export function heartbeatFor(step: DynamoStep, peer: ReplicaId): Heartbeat {
   const { state, config, steady } = step;
   const { sentAt, heardAt } = state.ways[peer]!;
   const beat = { kind: 'heartbeat', sentAt: steady, echo: sentAt, held: steady - heardAt } as const;
-  const upTo = tellsAges(config) ? upToFor(step, peer) : null;
+  const upTo = tracksStaleness(config) ? upToFor(step, peer) : null;
   return upTo === null ? beat : { ...beat, upTo };
 }
 
-/** What a heartbeat tells of the way to its sender; `steady` is when it was heard. */
-export function measure(
+/** Updates the round-trip estimate for a heartbeat's sender. `steady` is the arrival time. */
+export function measureRoundTrip(
   state: DynamoState,
   { suspectAfter }: DynamoConfig,
   steady: Micros,
@@ -31,11 +30,11 @@ export function measure(
 ): void {
   let { roundTrip, spread } = state.ways[from]!;
   if (echo !== null && held > suspectAfter) {
-    // We hear it, and it does not hear us: who asks it waits in vain.
+    // The peer does not receive our messages, so rank it last.
     roundTrip = FAR;
     spread = 0;
   } else if (echo !== null) {
-    // Clocks that drift measure a little less than nothing on a short way.
+    // Clock drift can make a short round trip come out slightly negative.
     const measured = Math.max(0, steady - echo - held);
     const isFirst = roundTrip === FAR;
     spread = isFirst ? measured / 2 : (3 * spread + Math.abs(roundTrip - measured)) / 4;
@@ -44,14 +43,14 @@ export function measure(
   state.ways[from] = { sentAt, heardAt: steady, roundTrip, spread };
 }
 
-/** The smaller, the nearer; the same for all that count as equally far. */
+/** A replica's proximity rank: lower is nearer, and equally near replicas share a rank. */
 export function rankOf({ self, nearness }: DynamoState, replica: ReplicaId): number {
   return replica === self ? -1 : nearness.findIndex((group) => group.includes(replica));
 }
 
 /**
- * Counts replicas as nearer or farther than before once round trips differ by more than they vary: jitter
- * changes nothing, and what rests on the order is seldom worked out anew.
+ * Reorders the peers only if round trips differ by more than their jitter, so that cached placements are rarely
+ * invalidated.
  */
 export function keepInOrder(state: DynamoState): void {
   if (isInOrder(state)) return;
@@ -59,10 +58,10 @@ export function keepInOrder(state: DynamoState): void {
   state.placements = new Map();
 }
 
-const atLeast = ({ roundTrip, spread }: Way): Micros => roundTrip - spread;
-const atMost = ({ roundTrip, spread }: Way): Micros => roundTrip + spread;
+const atLeast = ({ roundTrip, spread }: PeerRoute): Micros => roundTrip - spread;
+const atMost = ({ roundTrip, spread }: PeerRoute): Micros => roundTrip + spread;
 
-/** Nobody is surely farther than one who counts as equally far, or farther. */
+/** True if no peer is clearly farther than one ranked the same or farther. */
 function isInOrder({ ways, nearness }: DynamoState): boolean {
   let nearest = Infinity;
   for (let i = nearness.length - 1; i >= 0; i -= 1) {
@@ -73,7 +72,7 @@ function isInOrder({ ways, nearness }: DynamoState): boolean {
   return true;
 }
 
-/** The nearest first. */
+/** Groups peers by round trip, nearest first. */
 function grouped({ peers, ways }: DynamoState): DynamoState['nearness'] {
   const roundTrips = new Set(peers.map((peer) => ways[peer]!.roundTrip));
   return [...roundTrips]

@@ -1,20 +1,19 @@
 /**
- * Rather than wait for a slow copy a coordinator turns to another one, too (Cassandra's speculative_retry):
- * after a fixed time, or once a read takes longer than a given share of its recent ones.
- * Simplified: the share is that of the latest answered reads of all keys, where Cassandra has a histogram of
- * each table that forgets half within a minute and counts what was given up; and it leaves EACH_QUORUM alone.
+ * Speculative retry, as in Cassandra: a coordinator asks one more replica after a fixed delay or a percentile of
+ * its recent read latency. Simplifications: the percentile covers recent answered reads of all keys. Cassandra has
+ * a histogram per table that decays by half in a minute and includes timeouts, and it exempts EACH_QUORUM.
  */
 import type { Micros, OperationId } from '../../model.ts';
 import { shortage } from './levels.ts';
 import { placementOf, regionOf } from './placement.ts';
 import { repair } from './read-repair.ts';
 import { isOwner } from './store.ts';
-import type { Coordination, DynamoConfig, ReadTimes, Step } from './types.ts';
+import type { Coordination, DynamoConfig, ReadTimes, DynamoStep } from './types.ts';
 
-/** Reads that the share is taken of at most. */
+/** Maximum number of recent reads in the percentile. */
 const RECENT = 1000;
 
-/** Before any read was timed, half of the time-out, as Cassandra begins. */
+/** Initial read statistics. The speculation delay starts at half the read timeout, as in Cassandra. */
 export const noReadTimes = ({ readTimeout }: DynamoConfig): ReadTimes => ({
   recent: [],
   count: 0,
@@ -22,8 +21,8 @@ export const noReadTimes = ({ readTimeout }: DynamoConfig): ReadTimes => ({
   reckonedAt: 0,
 });
 
-/** A read that began at `since` has been answered. */
-export function readIsAnswered(step: Step, operation: OperationId, since: Micros): void {
+/** Cancels speculation and records the latency of a read that began at `since`. */
+export function readIsAnswered(step: DynamoStep, operation: OperationId, since: Micros): void {
   const { state, config, steady, out } = step;
   if (config.speculativeRetry === 0) return;
   out.cancelTimer(`operation/${operation}/more`);
@@ -33,14 +32,14 @@ export function readIsAnswered(step: Step, operation: OperationId, since: Micros
   readTimes.count += 1;
 }
 
-/** Wakes this coordinator when it has waited for long enough for what it has asked. */
-export function armSpeculation(step: Step, operation: OperationId): void {
-  const patience = patienceOf(step);
+/** Starts the timer after which the coordinator asks another replica. */
+export function armSpeculation(step: DynamoStep, operation: OperationId): void {
+  const patience = speculationDelay(step);
   if (patience > 0) step.out.setTimer(`operation/${operation}/more`, patience, patience);
 }
 
-/** Micros; 0 = endless. A share is reckoned anew every read time-out, as Cassandra does. */
-function patienceOf({ state, config, steady }: Step): Micros {
+/** The speculation delay in µs; 0 means never. A percentile is recomputed once per read timeout, as in Cassandra. */
+function speculationDelay({ state, config, steady }: DynamoStep): Micros {
   const { speculativeRetry, readTimeout } = config;
   if (typeof speculativeRetry === 'number') return speculativeRetry;
   const { readTimes } = state;
@@ -53,15 +52,14 @@ function patienceOf({ state, config, steady }: Step): Micros {
   return readTimes.patience;
 }
 
-/** The time is up. */
-export function onSpeculationTimer(step: Step, operation: OperationId): void {
+export function onSpeculationTimer(step: DynamoStep, operation: OperationId): void {
   const waiting = step.state.coordinations.get(operation);
   if (waiting?.kind === 'reading' && !waiting.answered) askOneMore(step, waiting);
   if (waiting?.kind === 'repairing') repairOthers(step, waiting);
 }
 
-/** The next nearest of those whose answer would count. */
-function askOneMore(step: Step, reading: Extract<Coordination, { kind: 'reading' }>): void {
+/** Sends the read to the nearest unasked replica that would count towards an unmet quorum. */
+function askOneMore(step: DynamoStep, reading: Extract<Coordination, { kind: 'reading' }>): void {
   const { state, config, out } = step;
   const { id, op } = reading.request;
   const region = regionOf(config);
@@ -79,9 +77,9 @@ function askOneMore(step: Step, reading: Extract<Coordination, { kind: 'reading'
   state.coordinations.set(id, { ...reading, asked });
 }
 
-/** Copies that were not read can take the place of those that do not confirm their repair. */
+/** Sends a slow blocking repair to the owners that were not read, whose acknowledgements also count. */
 function repairOthers(
-  step: Step,
+  step: DynamoStep,
   { request, newest, readFrom }: Extract<Coordination, { kind: 'repairing' }>,
 ): void {
   const { state } = step;

@@ -1,28 +1,32 @@
-/**
- * What a replica holds: its own versions under last-writer-wins, and hints for others.
- * Every change that must survive is journalled.
- */
+/** A replica's storage: its own versions under last-write-wins, and hints for others. Durable changes are journaled. */
 import { FIRST_STAMP, compareVersions } from '../../causality/stamp.ts';
-import { NO_HISTORY, dominates, join } from '../../causality/version-vector.ts';
+import { NO_HISTORY, dominates, joinVectors } from '../../causality/version-vector.ts';
 import { INITIAL, appended } from '../../model.ts';
 import type { Content, Key, ReplicaId } from '../../model.ts';
-import { applied } from './applied.ts';
+import { appliedRecord } from './applied-record.ts';
 import { dropHints, hintLike, putHint } from './hints.ts';
-import { NOTHING_MERGED, hasMore, joined, merges } from './joining.ts';
+import { NOTHING_MERGED, hasMore, joinVersions, merges } from './crdt-versions.ts';
 import { walkOf } from './ring.ts';
-import type { DynamoConfig, DynamoRecord, DynamoState, Hint, Step, Version } from './types.ts';
+import type {
+  DynamoConfig,
+  DynamoRecord,
+  DynamoState,
+  Hint,
+  DynamoStep,
+  DynamoVersion,
+} from './types.ts';
 
 export function isOwner(state: DynamoState, key: Key, replica: ReplicaId): boolean {
   return walkOf(state.ring, key).isOwner[replica] === true;
 }
 
-const NOTHING: Content = { data: null };
+const NO_CONTENT: Content = { data: null };
 
-/** The version of a key that no operation wrote. */
-export function initialVersion(config: DynamoConfig, key: Key): Version {
+/** The version of a key before any write. */
+export function initialVersion(config: DynamoConfig, key: Key): DynamoVersion {
   const written = config.initial[key];
   const kind = config.kindOf(key);
-  const content = written === undefined ? NOTHING : kind.initial(written);
+  const content = written === undefined ? NO_CONTENT : kind.initial(written);
   const value = { id: INITIAL, ...content };
   const first = { key, value, stamp: FIRST_STAMP, vector: NO_HISTORY, seen: null };
   if (!kind.join) return first;
@@ -30,86 +34,84 @@ export function initialVersion(config: DynamoConfig, key: Key): Version {
   return { ...first, value: { ...value, mark }, merged };
 }
 
-/** Last writer wins: whether `a` supersedes `b`. Where versions merge: whether it has anything that `b` lacks. */
-export function supersedes(a: Version, b: Version, config: DynamoConfig): boolean {
+/** True if `a` beats `b` under last-write-wins. For a CRDT, true if `a` has a change that `b` lacks. */
+export function supersedes(a: DynamoVersion, b: DynamoVersion, config: DynamoConfig): boolean {
   if (merges(a) && merges(b)) return hasMore(a, b);
   const order = compareVersions(a, b);
   if (config.bug === 'lww-keeps-older') return order < 0;
   return order > 0;
 }
 
-/** Where versions merge: all that any of them has. */
-export function newestOf(versions: readonly Version[], config: DynamoConfig): Version {
+/** Returns the last-write-wins winner, or for a CRDT the join of all versions. */
+export function newestOf(versions: readonly DynamoVersion[], config: DynamoConfig): DynamoVersion {
   return versions.reduce((best, version) => {
-    if (merges(best) && merges(version)) return joined(best, version, config);
+    if (merges(best) && merges(version)) return joinVersions(best, version, config);
     return supersedes(version, best, config) ? version : best;
   });
 }
 
-export function stored(state: DynamoState, config: DynamoConfig, key: Key): Version {
+export function stored(state: DynamoState, config: DynamoConfig, key: Key): DynamoVersion {
   return state.store.get(key) ?? initialVersion(config, key);
 }
 
 /**
- * What a read finds here. In sloppy mode a stand-in answers with its hints, too; an owner has in
- * its own store whatever it keeps for others.
+ * The version that a read gets from this replica. A sloppy-quorum fallback also consults its hints; an owner's
+ * store already includes them.
  */
-export function readable(state: DynamoState, config: DynamoConfig, key: Key): Version {
+export function readable(state: DynamoState, config: DynamoConfig, key: Key): DynamoVersion {
   const own = stored(state, config, key);
   if (isOwner(state, key, state.self)) return own;
   const hinted = state.hints.list.filter(({ version }) => version.key === key);
   return newestOf([own, ...hinted.map(({ version }) => version)], config);
 }
 
-/**
- * Merges a version into this replica's own store. Applying it twice changes nothing. `blindly`: whatever
- * is there.
- */
-export function apply(step: Step, version: Version, blindly = false): void {
+/** Merges a version into the local store. Idempotent. `blindly` overwrites even a newer version. */
+export function apply(step: DynamoStep, version: DynamoVersion, blindly = false): void {
   const { state, config, out } = step;
   const { key } = version;
   const current = stored(state, config, key);
-  if (merges(current) && merges(version)) return take(step, joined(current, version, config));
+  if (merges(current) && merges(version))
+    return storeJoined(step, joinVersions(current, version, config));
   if (compareVersions(current, version) === 0) return;
   const wins = blindly || supersedes(version, current, config);
   const kept = wins ? version : current;
   const dropped = wins ? current : version;
-  const knew = keep(state, version);
+  const knew = recordSeen(state, version);
   if (wins) {
-    const taken = undated(version, config);
+    const taken = withTombstoneBug(version, config);
     state.store.set(key, taken);
     state.changed = appended(state.changed, key);
-    out.persist(applied(taken), config.commitLog === 'batch');
+    out.persist(appliedRecord(taken), config.commitLog === 'batch');
   }
-  // A retry through another coordinator may carry the same id under another stamp.
+  // A retry through another coordinator may carry the same id with a different timestamp.
   const sameId = current.value.id === version.value.id;
-  // A version met before was already weighed; say so once.
+  // Note a dropped concurrent version only the first time it is seen.
   if (!knew && !sameId && !dominates(kept.vector, dropped.vector)) {
     out.note({ kind: 'superseded', key, kept: kept.value.id, dropped: dropped.value.id });
   }
 }
 
 /**
- * Keeps what was joined. On the disk before anybody is answered, whatever the commit log says: a copy that
- * forgot a change of its own would count its next one as that.
+ * Stores a joined CRDT version. Always syncs before replying, whatever `commitLog` says: a replica that lost its
+ * own change in a crash could reuse that change's counter.
  */
-function take({ state, out }: Step, version: Version): void {
+function storeJoined({ state, out }: DynamoStep, version: DynamoVersion): void {
   const { key } = version;
   if (state.store.get(key) === version) return;
-  keep(state, version);
+  recordSeen(state, version);
   state.store.set(key, version);
   state.changed = appended(state.changed, key);
-  out.persist(applied(version));
+  out.persist(appliedRecord(version));
 }
 
-/** A removal whose date is thrown away: whatever older version still comes by brings the key back. */
-function undated(version: Version, { bug }: DynamoConfig): Version {
+/** The injected bug `tombstone-dropped`: a delete loses its timestamp, so any older version revives the key. */
+function withTombstoneBug(version: DynamoVersion, { bug }: DynamoConfig): DynamoVersion {
   const dropped = bug === 'tombstone-dropped' && version.value.data === null;
   return dropped ? { ...version, stamp: FIRST_STAMP } : version;
 }
 
-/** Keeps a version for an absent owner, in the separate hint store. */
-export function storeHint(step: Step, absent: ReplicaId, version: Version): void {
+/** Stores a version as a hint for an unreachable owner. */
+export function storeHint(step: DynamoStep, absent: ReplicaId, version: DynamoVersion): void {
   const { state, config, now, out } = step;
   const { members } = config;
   const owner =
@@ -128,23 +130,27 @@ export function storeHint(step: Step, absent: ReplicaId, version: Version): void
 
 export function addHint(state: DynamoState, hint: Hint): void {
   putHint(state.hints, hint);
-  keep(state, hint.version);
+  recordSeen(state, hint.version);
 }
 
-/** Forgets hints. Returns those that were there. */
-export function removeHints(step: Step, owner: ReplicaId, ids: readonly number[]): readonly Hint[] {
+/** Deletes hints and returns those that existed. */
+export function removeHints(
+  step: DynamoStep,
+  owner: ReplicaId,
+  ids: readonly number[],
+): readonly Hint[] {
   const removed = dropHints(step.state.hints, owner, ids);
-  // Losing this record only means handing hints over twice, which is harmless.
+  // No need to wait for the disk: losing this record only repeats a harmless handoff.
   if (removed.length > 0) step.out.persist({ kind: 'hints-removed', owner, ids }, false);
   return removed;
 }
 
-/** Redoes one journal record on a booting replica. */
+/** Replays one journal record at boot. */
 export function replay(state: DynamoState, record: DynamoRecord): void {
   switch (record.kind) {
     case 'applied':
       state.store.set(record.version.key, record.version);
-      keep(state, record.version);
+      recordSeen(state, record.version);
       return;
     case 'hint-stored':
       addHint(state, record.hint);
@@ -158,15 +164,15 @@ export function replay(state: DynamoState, record: DynamoRecord): void {
 }
 
 /**
- * Notes that a version was held here: its causal history, its id, and its stamp if made here. True when all
- * of that history was known.
+ * Records a version's vector, id and (if made here) timestamp. Returns true if its whole causal history was
+ * already known.
  */
-function keep(state: DynamoState, version: Version): boolean {
+function recordSeen(state: DynamoState, version: DynamoVersion): boolean {
   const { key, vector } = version;
   const context = state.contexts.get(key) ?? NO_HISTORY;
-  const all = join(context, vector);
+  const all = joinVectors(context, vector);
   if (all !== context) state.contexts.set(key, all);
-  // An own event's counter is the time of its stamp: never reuse one after a crash.
+  // The local vector entry is a timestamp, which must never be reused after a crash.
   state.lastStamp = Math.max(state.lastStamp, vector[state.self] ?? 0);
   state.remembered.add(version);
   return all === context;

@@ -1,19 +1,19 @@
 /**
- * The name of an operation's time-out. It is set and cancelled within moments, and to spell a number costs more
- * than either, so the latest names are handed out again.
+ * The name of an operation's timeout timer. Recent names are cached, because formatting the id costs more than
+ * setting or cancelling the timer.
  */
 import { clientOf } from '../../model.ts';
 import type { OperationId } from '../../model.ts';
 
 type Name = `operation/${OperationId}`;
 
-const KEPT = 256;
-/** By client. */
-const ids = new Float64Array(KEPT).fill(NaN);
-const names = new Array<Name>(KEPT);
+const CACHE_SIZE = 256;
+/** The cache has one entry per client, modulo its size. */
+const ids = new Float64Array(CACHE_SIZE).fill(NaN);
+const names = new Array<Name>(CACHE_SIZE);
 
 export function timerOf(id: OperationId): Name {
-  const place = clientOf(id) & (KEPT - 1);
+  const place = clientOf(id) & (CACHE_SIZE - 1);
   if (ids[place] !== id) {
     ids[place] = id;
     names[place] = `operation/${id}`;

@@ -1,8 +1,8 @@
-/** What Dynamo's replicas are made of: configuration, versions, messages, records, notes, state. */
+/** Dynamo's types: configuration, versions, messages, journal records and state. */
 import type { MerkleNode } from '../../causality/merkle.ts';
 import type { Stamp } from '../../causality/stamp.ts';
 import type { VersionVector } from '../../causality/version-vector.ts';
-import type { KindOf } from '../../data/record.ts';
+import type { KindOf } from '../../datatypes/record.ts';
 import type {
   ClientId,
   HeldVersion,
@@ -16,80 +16,83 @@ import type {
   Value,
   VersionId,
 } from '../../model.ts';
-import type { Level, Requirement } from './levels.ts';
+import type { ConsistencyLevel, Requirement } from './levels.ts';
 import type { DynamoNote } from './notes.ts';
-import type { Remembered } from './remembered.ts';
+import type { RecentWrites } from './dedupe.ts';
 import type { Ring } from './ring.ts';
 
-/** "50p" to "99.9p", as Cassandra writes them. */
+/** A percentile in Cassandra's notation, "50p" to "99.9p". */
 export type Percentile = `${number}p`;
 
-/** all: every live replica. quorum: just enough, the nearest. random-quorum: just enough, any. */
+/**
+ * Which replicas to contact. `all`: every live one. `quorum`: just enough, nearest first. `random-quorum`: just
+ * enough, at random.
+ */
 export type Fanout = 'all' | 'quorum' | 'random-quorum';
 
 export interface DynamoConfig {
   readonly members: readonly ReplicaId[];
-  /** Datacentre of each replica, by its id. */
+  /** The datacentre of each replica, indexed by replica id. */
   readonly regions: readonly string[];
-  readonly read: Level;
-  readonly write: Level;
-  /** strict: only a key's own replicas count. sloppy: the first n healthy replicas do (§4.6). */
+  readonly read: ConsistencyLevel;
+  readonly write: ConsistencyLevel;
+  /** `strict`: only a key's owners count. `sloppy`: the first n live replicas count (Dynamo §4.6). */
   readonly quorum: 'strict' | 'sloppy';
   readonly readRepair: 'off' | 'async' | 'blocking';
-  /** Copies of each key. */
+  /** Replication factor. */
   readonly n: number;
-  /** Copies of each key in every region, in place of `n`; null = wherever the ring says. */
+  /** Replication factor per region, overriding `n`. Null to ignore regions. */
   readonly perRegion: number | null;
-  /** Data of each key before any write. */
+  /** Each key's value before any write. */
   readonly initial: Readonly<Record<Key, number>>;
   readonly kindOf: KindOf;
   readonly hintedHandoff: boolean;
-  /** How often a replica tries to hand its hints over. */
+  /** Interval between attempts to hand off hints. */
   readonly hintInterval: Micros;
-  /** return: also as soon as their owner is heard of again. */
+  /** `return`: also hand off as soon as the owner is heard from again. `interval`: only on the timer. */
   readonly handOffAt: 'return' | 'interval';
-  /** For an owner that has been down for longer no more hints are kept; those there are stay. */
+  /** No new hints are stored for an owner that has been down longer than this. Existing ones stay. */
   readonly hintWindow: Micros;
-  /** How often a replica compares Merkle trees with the next peer; 0 = never. */
+  /** Interval between Merkle tree comparisons with the next peer; 0 disables them. */
   readonly antiEntropyInterval: Micros;
   readonly writeTimeout: Micros;
   readonly readTimeout: Micros;
   readonly heartbeat: Micros;
-  /** Not heard of for longer than this = believed down. */
+  /** A replica that is silent for longer than this is suspected to be down. */
   readonly suspectAfter: Micros;
   /**
-   * coordinator: its clock, pushed past every stamp it holds for the key. client: the raw clock
-   * reading, ties by client. Simplified: a client's clock is taken to be its replica's.
+   * Who stamps writes. `coordinator`: its clock, raised above every stamp it holds for the key. `client`: the raw
+   * clock, with ties broken by client. Simplification: a client uses its replica's clock.
    */
   readonly stamp: 'coordinator' | 'client';
-  /** A coordinator, too, stamps by its raw clock reading, as in Cassandra. */
+  /** If true, a coordinator stamps with its raw clock, as in Cassandra. */
   readonly bareClock: boolean;
-  /** Whom a read asks: just enough for the level, or every live replica of the key. */
+  /** Which replicas a read is sent to. */
   readonly readFanout: Fanout;
-  /** Whom a write is sent to. */
+  /** Which replicas a write is sent to. */
   readonly writeFanout: Fanout;
-  /** What random quorums are drawn by: one number for all replicas of a run. */
+  /** Seed for random quorums, the same for all replicas of a run. */
   readonly salt: number;
-  /** Members that coordinate and keep no copy of anything. */
+  /** Members that coordinate requests but store no data. */
   readonly outside: readonly ReplicaId[];
-  /** Whether only replicas of a key's own list coordinate for it; others pass requests on. */
+  /** If true, only replicas on a key's preference list coordinate; others forward the request. */
   readonly membersCoordinate: boolean;
   /**
-   * Without enough answers for this long a read asks one more copy; 0 = never. "99p": for longer than 99 %
-   * of the coordinator's recent reads took.
+   * Delay after which an unfinished read asks one more replica; 0 means never. "99p" means that percentile of the
+   * coordinator's recent reads.
    */
   readonly speculativeRetry: Micros | Percentile;
-  /** batch: an acknowledged copy is synced. periodic: the commit log is synced later. */
+  /** `batch`: sync to disk before acknowledging. `periodic`: sync later. */
   readonly commitLog: 'batch' | 'periodic';
-  /** Whether answers say how old they may be. */
+  /** If true, replies state an upper bound on their staleness. */
   readonly age: boolean;
-  /** What may be older than this is told to nobody, and nothing is decided by it; Infinity = all is told. */
+  /** A replica refuses reads and updates if its data may be older than this. Infinity means no limit. */
   readonly darkAfter: Micros;
-  /** A defect switched on for the tests that must catch it. */
+  /** An injected bug. */
   readonly bug?: DynamoBug;
 }
 
-/** Defects that the tests switch on one by one, and must catch. */
+/** The injectable bugs. Tests enable them one at a time and must detect each. */
 export const DYNAMO_BUGS = [
   'hints-count-towards-quorum',
   'ack-before-apply',
@@ -114,81 +117,85 @@ export const DYNAMO_BUGS = [
 ] as const;
 export type DynamoBug = (typeof DYNAMO_BUGS)[number];
 
-/** One version of a key, as replicas store and exchange it. Immutable. */
-export interface Version extends HeldVersion {
+/** An immutable version of a key, as replicas store and exchange it. */
+export interface DynamoVersion extends HeldVersion {
   readonly stamp: Stamp;
-  /** Causal history. LWW ignores it; it tells an overwritten descendant from a lost write. */
+  /** Causal history. LWW ignores it; it distinguishes a superseded write from a lost one. */
   readonly vector: VersionVector;
-  /** What an update or cas saw, so that any holder can answer a retry of it. */
+  /** The value that an update or compare-and-set read, so that any holder can answer a retry. */
   readonly seen: Value | null;
 }
 
-/** A version kept for a replica that could not be reached (§4.6). */
+/** A version stored for an unreachable replica (Dynamo §4.6). */
 export interface Hint {
   readonly owner: ReplicaId;
-  readonly version: Version;
-  /** By the clock of the replica that keeps it. */
+  readonly version: DynamoVersion;
+  /** When the hint was stored, by the storing replica's clock. */
   readonly storedAt: Micros;
 }
 
-export interface Hints {
-  /** Oldest first. */
+export interface HintStore {
+  /** All hints, oldest first. */
   list: Hint[];
-  /** By owner and client, the latest write that was ever hinted: no later one can be in the list. */
+  /** By owner and client: the highest write id ever hinted. A higher id cannot be in `list`. */
   readonly latest: Map<ClientId, VersionId>[];
 }
 
-/** A version that somebody is not known to have. */
-export interface Debt {
+/** A version that the peer `owner` is not yet known to have. */
+export interface UndeliveredVersion {
   readonly owner: ReplicaId;
-  readonly version: Version;
-  /** When it was made, by the steady clock. */
+  readonly version: DynamoVersion;
+  /** When the version was made, by the monotonic clock. */
   readonly since: Micros;
 }
 
-/** Times are by the steady clock of whoever measured them. */
+/** A heartbeat message. Each time is in the monotonic clock of the replica that measured it. */
 export interface Heartbeat {
   readonly kind: 'heartbeat';
   readonly sentAt: Micros;
-  /** When the last one heard from the receiver had left, and how long ago it came; null = none was. */
+  /** `sentAt` of the last heartbeat from the receiver, or null if none. `held` is how long ago it arrived. */
   readonly echo: Micros | null;
   readonly held: Micros;
-  /** By the receiver's steady clock: it has all that the sender had written by then (ages.ts). */
+  /** The receiver has all of the sender's writes up to this time, in the receiver's monotonic clock. */
   readonly upTo?: Micros;
 }
 
 export type DynamoMessage =
   | Heartbeat
-  /** A client's request for a key that the sender keeps no copy of, and the answer. */
+  /** A client request forwarded by a non-owner. `pass-back` carries its reply. */
   | { readonly kind: 'pass-on'; readonly request: Request }
   | { readonly kind: 'pass-back'; readonly id: OperationId; readonly reply: Reply }
   | { readonly kind: 'read-request'; readonly operation: OperationId; readonly key: Key }
   | {
       readonly kind: 'read-reply';
       readonly operation: OperationId;
-      readonly version: Version;
-      /** How old it may be, where the sender can say. */
+      readonly version: DynamoVersion;
+      /** Upper bound on the version's staleness, if the sender knows one. */
       readonly age?: Micros;
     }
-  /** `owner` differs from the receiver when it is to keep a hint. */
-  | { readonly kind: 'copy'; readonly owner: ReplicaId; readonly version: Version }
+  /** A replicated write. If `owner` is not the receiver, the receiver stores it as a hint. */
+  | { readonly kind: 'copy'; readonly owner: ReplicaId; readonly version: DynamoVersion }
   | { readonly kind: 'copy-ack'; readonly operation: OperationId }
-  /** `operation` waits for the acknowledgement (blocking read repair), or is 0. */
-  | { readonly kind: 'read-repair'; readonly operation: OperationId; readonly version: Version }
+  /** A read repair. `operation` is the read that waits for the acknowledgement, or 0 if none does. */
+  | {
+      readonly kind: 'read-repair';
+      readonly operation: OperationId;
+      readonly version: DynamoVersion;
+    }
   | { readonly kind: 'read-repair-ack'; readonly operation: OperationId }
-  | { readonly kind: 'handoff'; readonly versions: readonly Version[] }
+  | { readonly kind: 'handoff'; readonly versions: readonly DynamoVersion[] }
   | { readonly kind: 'handoff-ack'; readonly ids: readonly number[] }
   | { readonly kind: 'merkle'; readonly depth: number; readonly nodes: readonly MerkleNode[] }
-  /** All versions the sender has in these leaves; `answer` asks for what it lacks. */
+  /** The sender's versions in these Merkle leaves. If `answer`, the receiver returns any newer ones. */
   | {
       readonly kind: 'merkle-versions';
       readonly leaves: readonly number[];
-      readonly versions: readonly Version[];
+      readonly versions: readonly DynamoVersion[];
       readonly answer: boolean;
     };
 
 export type DynamoRecord =
-  | { readonly kind: 'applied'; readonly version: Version }
+  | { readonly kind: 'applied'; readonly version: DynamoVersion }
   | { readonly kind: 'hint-stored'; readonly hint: Hint }
   | {
       readonly kind: 'hints-removed';
@@ -202,68 +209,67 @@ export type DynamoTimer =
   | 'anti-entropy'
   | 'tend'
   | `operation/${OperationId}`
-  /** Time to ask one more copy. */
+  /** The speculative retry timer. */
   | `operation/${OperationId}/more`;
 
-/** A replica's answer to a read. */
 export interface ReadAnswer {
   readonly from: ReplicaId;
-  readonly version: Version;
-  /** How old it may have been when the read began; Infinity where nobody says. */
+  readonly version: DynamoVersion;
+  /** Upper bound on staleness when the read began; Infinity if unknown. */
   readonly age: Micros;
 }
 
-/** The system has answered "no" to this change, having seen that. */
+/** A declined update and its reply, stored for retries. */
 export interface Declined {
   readonly id: OperationId;
   readonly reply: Reply;
 }
 
-/** Where a copy goes, and for whom it is kept there. */
+/** A write's destination `replica`, and the `owner` on whose behalf it stores the write. */
 export interface Target {
   readonly replica: ReplicaId;
   readonly owner: ReplicaId;
 }
 
-/** Who takes a copy of a key. */
+/** The assignment of a key's owners to live replicas. */
 export interface Placed {
-  /** Live replicas that take a copy, each for itself or for an absent owner. */
+  /** Live replicas that receive the write, each for itself or for an unreachable owner. */
   readonly targets: readonly Target[];
-  /** Owners that nobody takes a copy for: the coordinator keeps a hint. */
+  /** Unreachable owners without a fallback. The coordinator stores hints for them. */
   readonly unplaced: readonly ReplicaId[];
 }
 
-/** What an operation on a key may rest on, as long as the same replicas are believed alive. */
+/** The replicas and quorums for a key, valid while the same replicas are believed alive. */
 export interface Placement extends Placed {
-  /** The replicas of the targets, the nearest first. */
+  /** The targets' replicas, nearest first. */
   readonly live: readonly ReplicaId[];
-  /** What the levels of reads and of writes ask for, counted over the owners. */
+  /** The quorums that the read and write levels require, counted over the owners. */
   readonly required: { readonly read: Requirement; readonly write: Requirement };
-  /** The nearest live replicas that are just enough for them. */
+  /** The nearest live replicas that just meet each level. */
   readonly enough: { readonly read: readonly ReplicaId[]; readonly write: readonly ReplicaId[] };
 }
 
-/** What stays the same while a coordinator waits for acknowledgements of a version. */
+/** The constant part of a write that is waiting for acknowledgements. */
 export interface Write {
-  readonly version: Version;
-  /** The replicas whose state decided it (updates); empty for a blind write and for a retry. */
+  readonly version: DynamoVersion;
+  /** The replicas that an update read. Empty for a blind write or a retry. */
   readonly readFrom: readonly ReplicaId[];
   readonly targets: readonly Target[];
   readonly required: Requirement;
 }
 
-/** An operation this replica coordinates. Replaced, never mutated, so clones may share it. */
+/** An operation that this replica is coordinating. Immutable, so clones share it. */
 export type Coordination =
   | {
       readonly kind: 'reading';
       readonly request: Request;
-      /** By this replica's clock, and by its steady one. */
+      /** Start time by this replica's wall clock. `since` is the same by its monotonic clock. */
       readonly askedAt: Micros;
       readonly since: Micros;
       readonly asked: readonly ReplicaId[];
       readonly required: Requirement;
       readonly answers: readonly ReadAnswer[];
-      /** Answered; late replies are still waited for, to repair their senders. */
+      /** True once the client has its reply. Late responses are still collected for read repair. */
       readonly answered: boolean;
     }
   | {
@@ -272,81 +278,81 @@ export type Coordination =
       readonly askedAt: Micros;
       readonly since: Micros;
       readonly required: Requirement;
-      readonly newest: Version;
+      readonly newest: DynamoVersion;
       readonly age: Micros;
       readonly readFrom: readonly ReplicaId[];
-      /** Who is known to have the newest version by now, or need not have it. */
+      /** The replicas known to have the newest version, or that do not need it. */
       readonly upToDate: readonly ReplicaId[];
     }
   | {
       readonly kind: 'writing';
       readonly write: Write;
       readonly acked: readonly ReplicaId[];
-      /** Answered; late acknowledgements are still waited for, to hint the silent ones. */
+      /** True once the client has its reply. Late acknowledgements still decide who needs a hint. */
       readonly answered: boolean;
     };
 
-/** What heartbeats tell of the way to another replica. Replaced, never mutated. */
-export interface Way {
-  /** When the last one left, by the clock there, and was heard, by ours; null = none was. */
+/** Round-trip measurements for one peer, from heartbeats. Immutable. */
+export interface PeerRoute {
+  /** Send time of the peer's last heartbeat by its clock; null if none. `heardAt` is its local arrival time. */
   readonly sentAt: Micros | null;
   readonly heardAt: Micros;
-  /** There and back, smoothed, and by how much it varies. */
+  /** Smoothed round-trip time. `spread` is its mean deviation. */
   readonly roundTrip: Micros;
   readonly spread: Micros;
 }
 
-/** How long this coordinator's reads took; kept only where speculative retry goes by it. In micros. */
+/** This coordinator's read latencies in µs. Recorded only if speculative retry uses a percentile. */
 export interface ReadTimes {
-  /** The latest, in no order. */
+  /** Ring buffer of the latest read latencies. */
   readonly recent: Micros[];
   count: number;
-  /** How long a read may take before it asks one more copy, and when that was reckoned. */
+  /** The current speculation delay. `reckonedAt` is when it was computed. */
   patience: Micros;
   reckonedAt: Micros;
 }
 
 export interface DynamoState {
   readonly self: ReplicaId;
-  /** All other members. */
+  /** All members except this replica. */
   readonly peers: readonly ReplicaId[];
   readonly ring: Ring;
-  /** Versions this replica owns, by key. */
-  readonly store: Map<Key, Version>;
-  /** Causal history of everything this replica ever held, by key. */
+  /** The versions that this replica owns, by key. */
+  readonly store: Map<Key, DynamoVersion>;
+  /** By key: the join of the version vectors of everything this replica has held. */
   readonly contexts: Map<Key, VersionVector>;
-  /** Separate from the store (§4.6). */
-  readonly hints: Hints;
-  /** What others are not known to have; kept only where ages are told. The list is replaced, never mutated. */
-  debts: readonly Debt[];
-  /** By key and replica, what that is known to have; kept only where a kind of data goes by it. */
-  readonly confirmed: Map<Key, readonly (Version | null)[]>;
-  /** By replica, up to when it vouches that all it wrote is here, by the steady clock. */
+  /** Hints for other replicas, stored apart from `store` (Dynamo §4.6). */
+  readonly hints: HintStore;
+  /** Versions that peers are not known to have. Tracked only with staleness bounds. The list is immutable. */
+  debts: readonly UndeliveredVersion[];
+  /** By key and replica: the version it is known to have. Tracked only for data types that need it. */
+  readonly confirmed: Map<Key, readonly (DynamoVersion | null)[]>;
+  /** By peer: the monotonic time up to which all of its writes are here. */
   readonly upTo: Micros[];
-  /** The latest writes of each client that passed here; a retry is answered without a new stamp. */
-  readonly remembered: Remembered;
-  /** The latest change of each client that was declined here: a retry gets the same answer. */
+  /** Each client's latest writes seen here, so that a retry keeps its original timestamp. */
+  readonly remembered: RecentWrites;
+  /** Each client's latest update declined here, so that a retry gets the same reply. */
   readonly declined: Map<ClientId, Declined>;
   readonly coordinations: Map<OperationId, Coordination>;
-  /** Requests of others' clients that are coordinated here: who passed each on. */
+  /** For each forwarded request coordinated here, the replica that forwarded it. */
   readonly passedOnBy: Map<OperationId, ReplicaId>;
-  /** Latest stamp made here. */
+  /** The latest timestamp issued by this replica. */
   lastStamp: Micros;
-  /** When each replica was last heard of, by its id. */
+  /** When each replica was last heard from, indexed by replica id. */
   readonly heardAt: Micros[];
   readonly suspected: Set<ReplicaId>;
-  /** By replica. */
-  readonly ways: Way[];
-  /** All others, the nearest first; those of a group count as equally far. */
+  /** Round-trip measurements, indexed by replica id. */
+  readonly ways: PeerRoute[];
+  /** All peers in groups of equal distance, nearest first. */
   nearness: readonly (readonly ReplicaId[])[];
-  /** Worked out while the same replicas are suspected and near; then another map takes its place. */
+  /** Placement cache by key. Replaced when the suspected set or the proximity order changes. */
   placements: Map<Key, Placement>;
-  /** The configuration they were worked out under. */
+  /** The configuration for which `placements` was computed. */
   placedUnder: DynamoConfig;
   readonly readTimes: ReadTimes;
-  /** Counts anti-entropy rounds: peers take turns. */
+  /** Number of anti-entropy rounds so far, which selects the next peer. */
   rounds: number;
-  /** Keys that the step in progress, or the last one, stored another version of. */
+  /** The keys whose stored version changed in the current or last step. */
   changed: readonly Key[];
 }
 
@@ -359,13 +365,13 @@ export interface DynamoTypes {
   Note: DynamoNote;
 }
 
-/** One step in progress: what its handlers share. */
-export interface Step {
+/** The context shared by the handlers of one step. */
+export interface DynamoStep {
   readonly state: DynamoState;
   readonly config: DynamoConfig;
-  /** The replica's clock, for stamps. */
+  /** The replica's wall clock, for timestamps. */
   readonly now: Micros;
-  /** A clock that never jumps, for spans of time. */
+  /** The replica's monotonic clock, for durations. */
   readonly steady: Micros;
   readonly out: Out<DynamoTypes>;
 }

@@ -1,11 +1,11 @@
-/** What Dynamo's messages look like from outside: size, shape on the map, what they serve. */
+/** Metadata of Dynamo's messages: size, class, and the operation and versions that each concerns. */
 import type { MessageClass, Micros, OperationId, VersionId } from '../../model.ts';
-import type { DynamoMessage, Version } from './types.ts';
+import type { DynamoMessage, DynamoVersion } from './types.ts';
 
 const HEADER_BYTES = 24;
 const VERSION_BYTES = 48;
 const WORD_BYTES = 8;
-const NO_VERSIONS: readonly Version[] = [];
+const NO_VERSIONS: readonly DynamoVersion[] = [];
 const NO_IDS: readonly VersionId[] = [];
 
 export function bytes(message: DynamoMessage): number {
@@ -41,23 +41,23 @@ export function messageClass(message: DynamoMessage): MessageClass {
   }
 }
 
-/** Heartbeats have a lane of their own, or load alone would look like death. */
+/** Heartbeats bypass the host's queue, or load alone would look like a failure. */
 export function serviceMicros(message: DynamoMessage, unit: Micros): Micros {
   return message.kind === 'heartbeat' ? 0 : unit;
 }
 
-/** Definite: a request that found the queue full was never begun. */
+/** Rejects a forwarded request when the queue is full. It never started, so the failure is definite. */
 export function refusal(message: DynamoMessage): DynamoMessage | null {
   if (message.kind !== 'pass-on') return null;
   const reply = { outcome: 'failed', why: 'overload', answeredBy: [] } as const;
   return { kind: 'pass-back', id: message.request.id, reply };
 }
 
-/** What is passed on and its answer: whoever is told "failed" must be able to rely on it. */
+/** Forwarded requests and their replies must not be duplicated, or "failed" could be wrong. */
 export const once = ({ kind }: DynamoMessage): boolean =>
   kind === 'pass-on' || kind === 'pass-back';
 
-/** Versions a receiver may store. A read reply only informs the coordinator, which stores nothing. */
+/** The versions that a receiver may store. A read reply only informs the coordinator, so it has none. */
 export function carries(message: DynamoMessage): readonly VersionId[] {
   if (message.kind === 'copy') return [message.version.value.id];
   if (message.kind === 'read-reply') return NO_IDS;
@@ -90,7 +90,7 @@ export function serves(message: DynamoMessage): OperationId {
   }
 }
 
-/** Nine messages in ten are these. */
+/** Trace hash fast path for the kinds that make up nine messages in ten. */
 export function numbers(message: DynamoMessage): readonly number[] | null {
   if (message.kind === 'heartbeat') {
     const { sentAt, echo, held, upTo } = message;
@@ -101,7 +101,7 @@ export function numbers(message: DynamoMessage): readonly number[] | null {
   return message.kind === 'read-reply' && message.age === undefined ? [message.operation] : null;
 }
 
-function versionsIn(message: DynamoMessage): readonly Version[] {
+function versionsIn(message: DynamoMessage): readonly DynamoVersion[] {
   switch (message.kind) {
     case 'read-reply':
     case 'copy':

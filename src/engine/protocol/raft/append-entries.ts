@@ -1,4 +1,4 @@
-/** AppendEntries (§5.3): how a follower's log is made to agree with the leader's. */
+/** AppendEntries (Raft §5.3): makes a follower's log match the leader's. */
 import type { OperationId, ReplicaId } from '../../model.ts';
 import {
   agrees,
@@ -10,7 +10,7 @@ import {
   termAt,
   truncateFrom,
 } from './log.ts';
-import type { Entry } from './log.ts';
+import type { RaftEntry } from './log.ts';
 import type { RaftMessage, RaftRecord } from './messages.ts';
 import { advanceReads } from './reads.ts';
 import {
@@ -24,14 +24,14 @@ import {
 import { learnLeader } from './requests.ts';
 import { adoptTerm, resetElectionTimer } from './roles.ts';
 import { FOLLOWER } from './state.ts';
-import type { Context, Leadership, Progress, RaftState } from './state.ts';
+import type { RaftContext, LeaderState, ReplicationProgress, RaftState } from './state.ts';
 
 type Append = Extract<RaftMessage, { kind: 'append-entries' }>;
 type AppendReply = Extract<RaftMessage, { kind: 'append-entries-reply' }>;
 
 export function onAppendEntries(
   state: RaftState,
-  context: Context,
+  context: RaftContext,
   from: ReplicaId,
   message: Append,
 ): void {
@@ -51,34 +51,39 @@ export function onAppendEntries(
   if (isHasty) reply(state, context, from, message, match, null);
   storeEntries(state, context, prevLogIndex + 1, entries);
   if (!isHasty) reply(state, context, from, message, match, null);
-  // What lies beyond `match` is not known to agree with the leader's log.
+  // Entries after `match` are not known to agree with the leader's log.
   state.commitIndex = Math.max(state.commitIndex, Math.min(message.leaderCommit, match));
   applyCommitted(state, context);
 }
 
-/** The leader of this term, or of a newer one, has been heard. */
-export function follow(state: RaftState, context: Context, leader: ReplicaId, term: number): void {
+/** Becomes a follower after hearing from the leader of this or a newer term. */
+export function follow(
+  state: RaftState,
+  context: RaftContext,
+  leader: ReplicaId,
+  term: number,
+): void {
   if (term > state.term) adoptTerm(state, context, term);
-  // §5.2: a candidate that hears the leader of its term returns to follower.
+  // §5.2: a candidate that hears from the leader of its term becomes a follower.
   state.role = FOLLOWER;
   state.heardAt = context.now;
   resetElectionTimer(context);
   learnLeader(state, context, leader);
 }
 
-/** Keeps what agrees, drops what conflicts, appends what is new. */
+/** Keeps matching entries, truncates at the first conflict, and appends the new ones. */
 function storeEntries(
   state: RaftState,
-  { config, extension, out }: Context,
+  { config, extension, out }: RaftContext,
   from: number,
-  entries: readonly Entry[],
+  entries: readonly RaftEntry[],
 ): void {
   const { log } = state;
-  // What a snapshot stands for was committed.
+  // Entries covered by the snapshot are committed, so they match.
   let agreed = Math.min(entries.length, Math.max(0, log.first + 1 - from));
   if (config.bug !== 'truncate-always') {
     while (termAt(log, from + agreed) === entries[agreed]?.term) agreed++;
-    // An old message that was overtaken says nothing about the entries after its own (§5.3).
+    // A delayed message must not truncate the entries after its own (§5.3).
     if (agreed === entries.length) return;
   }
   const start = Math.max(from + agreed, log.first + 1);
@@ -89,14 +94,14 @@ function storeEntries(
   }
   const added = agreed === 0 ? entries : entries.slice(agreed);
   for (const entry of added) appendEntry(log, entry);
-  // Nothing is added only by the mistake above.
+  // `added` can be empty only with the injected bug `truncate-always`.
   if (added.length > 0) out.persist({ kind: 'entries', from: start, entries: added });
   extension?.stored(state, start);
 }
 
 function reply(
   { term }: RaftState,
-  { out }: Context,
+  { out }: RaftContext,
   to: ReplicaId,
   { round, entries, serves }: Append,
   index: number,
@@ -106,10 +111,10 @@ function reply(
   out.send(to, { kind: 'append-entries-reply', term, round, index, refused, copied, serves });
 }
 
-/** Says no, with a hint that spares the leader a walk back entry by entry (end of §5.3). */
+/** Rejects the append, with a conflict hint so that the leader can skip back faster (end of §5.3). */
 function refuse(
   state: RaftState,
-  context: Context,
+  context: RaftContext,
   from: ReplicaId,
   message: Append,
   why: 'old-term' | 'gap' | 'conflict',
@@ -126,7 +131,7 @@ function refuse(
 
 export function onAppendEntriesReply(
   state: RaftState,
-  context: Context,
+  context: RaftContext,
   from: ReplicaId,
   message: AppendReply,
 ): void {
@@ -146,19 +151,19 @@ export function onAppendEntriesReply(
     progress.match = Math.max(progress.match, message.index);
     progress.next = Math.max(progress.next, progress.match + 1);
     progress.probing = false;
-    const told = commitUpTo(state, lead, context, progress.match, message.serves);
-    if (!told && progress.next <= lastIndex(state.log)) sendAppend(state, lead, context, from);
+    const announced = commitUpTo(state, lead, context, progress.match, message.serves);
+    if (!announced && progress.next <= lastIndex(state.log)) sendAppend(state, lead, context, from);
   }
   if (progress.acked > lead.confirmed) confirmRounds(state, lead, context);
   advanceReads(state, lead, context);
 }
 
-/** The leader's disk has what it appended, up to this record: from now on its own copy counts. */
-export function onSynced(state: RaftState, context: Context, record: RaftRecord): void {
+/** Called when the leader's disk has synced up to `record`. Its own log then counts towards commit. */
+export function onSynced(state: RaftState, context: RaftContext, record: RaftRecord): void {
   const { role: lead, self, term } = state;
   if (lead.kind !== 'leader' || record.kind !== 'entries') return;
   const { from, entries } = record;
-  // What it wrote in an earlier term another leader may have had it cut off since.
+  // Ignore a record from an earlier term: another leader may have truncated it since.
   if (entries[0]!.term !== term) return;
   const match = from + entries.length - 1;
   lead.progress[self]!.match = match;
@@ -167,30 +172,30 @@ export function onSynced(state: RaftState, context: Context, record: RaftRecord)
   advanceReads(state, lead, context);
 }
 
-/** Somebody has the log up to `match`. Returns whether the followers have been told of a commit. */
+/** Advances the commit index after a replica reached `match`. Returns true if it was broadcast. */
 function commitUpTo(
   state: RaftState,
-  lead: Leadership,
-  context: Context,
+  lead: LeaderState,
+  context: RaftContext,
   match: number,
   serves: OperationId,
 ): boolean {
   if (match <= state.commitIndex) return false;
   advanceCommit(state, lead, context);
   if (state.commitIndex < lastIndex(state.log)) return false;
-  // Nothing newer will carry the commit index along, so it is announced at once.
+  // No further entries will carry the commit index, so broadcast it now.
   replicate(state, lead, context, serves);
   return true;
 }
 
-/** Moves nextIndex back by the follower's hint. Returns whether the refusal was news. */
+/** Moves nextIndex back using the follower's hint. Returns false if the rejection was stale. */
 function backOff(
   state: RaftState,
-  progress: Progress,
+  progress: ReplicationProgress,
   refusedIndex: number,
   { conflictTerm, conflictIndex }: NonNullable<AppendReply['refused']>,
 ): boolean {
-  // Late refusals of messages sent before the last step back, or overtaken by an acknowledgement.
+  // Ignore rejections that predate the last back-off or a later acknowledgement.
   if (refusedIndex <= progress.match) return false;
   if (progress.probing && refusedIndex !== progress.next - 1) return false;
   const last = conflictTerm >= 0 ? lastOfTerm(state.log, refusedIndex, conflictTerm) : -1;

@@ -1,16 +1,16 @@
 /**
- * Raft for a service that collects changes and carries them out at set times. Whoever leads when its clock
- * shows a multiple of the interval puts the batch into the log; while nobody leads, a batch is left out.
+ * Wraps Raft for a service that applies changes in periodic batches. The leader logs a batch at each multiple of
+ * the interval on its clock. Without a leader, that batch is skipped.
  */
-import type { KindOf } from '../../data/record.ts';
+import type { KindOf } from '../../datatypes/record.ts';
 import { CALLERS, clientOf, operationId, ordinalOf } from '../../model.ts';
 import type { Key, Micros, OperationId, Protocol, Request } from '../../model.ts';
 import type { RaftTypes } from './state.ts';
 
-/** Beyond the clients in whose names answers to calls are written into a log (errands.ts). */
+/** Client index offset for batches, above those used for call results (see outbound-calls.ts). */
 const BATCHES = 4 * CALLERS;
 
-/** `first`: the oldest change that waits for it, after which it is named. */
+/** Builds a batch request. Its id derives from `first`, the oldest waiting change. */
 function batchOf(key: Key, first: OperationId, at: Micros): Request {
   const client = clientOf(first) + BATCHES;
   const change = { kind: 'act', name: 'batch', fields: { at } } as const;
@@ -26,7 +26,7 @@ export function createBatchingRaft(
     const { batches } = kindOf(key);
     return batches ? [{ key, ...batches }] : [];
   });
-  // The same for all keys of a service (scenario/payment-references.ts).
+  // All keys of a service have the same interval (checked in scenario/payment-references.ts).
   const { every } = batched[0]!;
   return {
     ...raft,

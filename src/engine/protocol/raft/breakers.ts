@@ -1,59 +1,61 @@
 /**
- * Circuit breakers (Nygard, "Release It!", 2007): once a service has timed out several times running, new
- * requests that need it are refused for a while; those under way still call it.
- * closed: all is asked. open: what needs it is refused at the door, before anything has been
- * done. half-open: one wish is let in as a trial, and no other while that is under way; its answer closes the
- * breaker, silence opens it again.
+ * Circuit breakers (Nygard, "Release It!", 2007). After several consecutive timeouts of a service, its breaker
+ * opens: new requests that need the service are refused, while those in progress still call it. After a pause it
+ * is half-open and admits one trial request. A reply closes it; a timeout opens it again.
  */
 import type { Micros, OperationId } from '../../model.ts';
-import type { Awaited } from '../record.ts';
+import type { AwaitedCalls } from '../record.ts';
 
 export interface BreakerSettings {
-  /** Silences in a row that open it. */
+  /** Number of consecutive timeouts that open the breaker. */
   readonly after: number;
-  /** How long it stays open before one is let in, in micros. */
+  /** How long the breaker stays open before it admits a trial, in microseconds. */
   readonly pause: Micros;
 }
 
 interface Breaker {
   readonly silences: number;
-  /** When the next one is let in; null = it is closed. */
+  /** When the next trial request is admitted; null if the breaker is closed. */
   readonly triesAt: Micros | null;
-  /** The wish that was let in as a trial, until a call for it meets silence. */
+  /** The request admitted as a trial. Cleared when one of its calls times out. */
   readonly trial?: OperationId;
 }
-/** By service; absent: it has always answered. Never changed, only replaced. */
+/** Immutable map of breakers by service. A service has no entry if its last call got a reply. */
 export type Breakers = ReadonlyMap<string, Breaker>;
 
 export const NO_BREAKERS: Breakers = new Map();
 
 const isOpen = ({ triesAt }: Breaker, now: Micros): boolean => triesAt !== null && now < triesAt;
 
-export function stateOf(breakers: Breakers, service: string, now: Micros): Awaited['breaker'] {
-  const noted = notedOf(breakers, service);
+export function breakerStateOf(
+  breakers: Breakers,
+  service: string,
+  now: Micros,
+): AwaitedCalls['breaker'] {
+  const noted = recordedBreakerState(breakers, service);
   return noted === 'open' && !isOpen(breakers.get(service)!, now) ? 'half-open' : noted;
 }
 
-/** The same as it was when it last changed: a pause that is over shows only once a wish is let in. */
-export function notedOf(breakers: Breakers, service: string): Awaited['breaker'] {
+/** The breaker's state as of its last change. It stays `open` after the pause until a trial is admitted. */
+export function recordedBreakerState(breakers: Breakers, service: string): AwaitedCalls['breaker'] {
   const breaker = breakers.get(service);
   if (!breaker || breaker.triesAt === null) return 'closed';
   return breaker.trial !== undefined ? 'half-open' : 'open';
 }
 
-/** A wish at the door, and the services that it needs. */
-export interface Entrant {
+/** A request awaiting admission, and the services that it needs. */
+export interface AdmissionRequest {
   readonly id: OperationId;
   readonly needs: readonly string[];
 }
 
 /**
- * Whether a wish is let in, and what the breakers are then. `isUnderWay`: whether a trial may still lead to an
- * answer or to silence; one that ends without asking the service makes room for the next.
+ * Returns the updated breakers if the request is admitted, else null. `isUnderWay` is true while a trial may still
+ * get a reply or time out; a trial that ends without calling the service frees its place.
  */
-export function admitted(
+export function admitThroughBreakers(
   breakers: Breakers,
-  { id, needs }: Entrant,
+  { id, needs }: AdmissionRequest,
   { pause }: BreakerSettings,
   now: Micros,
   isUnderWay: (trial: OperationId) => boolean,
@@ -66,23 +68,23 @@ export function admitted(
     isOpen(breaker, now) || (breaker.trial !== undefined && isUnderWay(breaker.trial));
   if (known.some(([, breaker]) => bars(breaker))) return null;
   if (known.length === 0) return breakers;
-  // Nobody else for another pause, unless this one is answered.
+  // Admit no other request for another pause, unless the trial gets a reply.
   const tried = known.map(
     ([service, one]) => [service, { ...one, triesAt: now + pause, trial: id }] as const,
   );
   return new Map([...breakers, ...tried]);
 }
 
-export function heard(breakers: Breakers, service: string): Breakers {
+export function closeBreaker(breakers: Breakers, service: string): Breakers {
   if (!breakers.has(service)) return breakers;
   return new Map([...breakers].filter(([name]) => name !== service));
 }
 
-/** A call for `wish` has met silence. Calls of earlier wishes may do so during a trial, and do not end it. */
-export function silent(
+/** Records a timed-out call. Timeouts of earlier operations do not end the current trial. */
+export function recordBreakerTimeout(
   breakers: Breakers,
   service: string,
-  wish: OperationId,
+  operation: OperationId,
   { after, pause }: BreakerSettings,
   now: Micros,
 ): Breakers {
@@ -91,7 +93,7 @@ export function silent(
   const next = {
     silences: silences + 1,
     triesAt: opens ? Math.max(triesAt ?? 0, now + pause) : null,
-    ...(trial !== undefined && trial !== wish && { trial }),
+    ...(trial !== undefined && trial !== operation && { trial }),
   };
   return new Map([...breakers, [service, next]]);
 }

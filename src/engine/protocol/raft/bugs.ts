@@ -1,6 +1,6 @@
-/** The named mistakes that a checker must catch. Apart from the settings, so that the page has them late. */
+/** Injectable bugs that the checkers must detect. Separate from the settings so that the page can lazy-load them. */
 
-/** Well-known ways to get Raft wrong; each is a one-line deviation and none is ever on by default. */
+/** Well-known Raft implementation bugs. Each is a one-line deviation, off by default. */
 export const RAFT_BUGS = [
   'commit-old-term-by-counting',
   'vote-not-persisted',
@@ -18,7 +18,7 @@ export const RAFT_BUGS = [
 ] as const;
 export type RaftBug = (typeof RAFT_BUGS)[number];
 
-/** Ways to lose or make money where services carry out payments together. */
+/** Bugs that lose or create money in payments across services. */
 export const LEDGER_BUGS = [
   'gives-back-on-silence',
   'forgets-ids',

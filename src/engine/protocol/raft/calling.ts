@@ -1,48 +1,54 @@
 /**
- * Raft for a service that carries out wishes with the help of others. What has to be asked follows from the
- * applied state alone: the leader asks, and again after pauses by its own clock; a successor begins at once,
- * under the same ids. What comes back goes through the log as a command, and so does that nobody answers:
- * were time alone to change what is asked, two leaders could ask for two things. Whoever wished for something
- * is answered once the state says what came of it.
+ * Wraps Raft for a service that calls other services. Pending calls derive from the applied state alone: the
+ * leader makes and retries them, and a new leader repeats them at once with the same ids. Replies and timeouts
+ * both go through the log, or two leaders could make conflicting calls. The client gets its reply once the applied
+ * state has the outcome.
  */
-import type { KindOf, Returned } from '../../data/record.ts';
-import { wishOf } from '../../model.ts';
+import type { KindOf, Returned } from '../../datatypes/record.ts';
+import { parentOperation } from '../../model.ts';
 import type { Input, Micros, OperationId, Out, Protocol, Request, Why } from '../../model.ts';
-import type { Awaited } from '../record.ts';
-import type { Remembering } from '../state-machine/remembering.ts';
-import { NO_BREAKERS, stateOf } from './breakers.ts';
-import { barred, learn } from './door.ts';
-import type { Door } from './door.ts';
-import { askAgain, named, refuse, setTimer, told, want } from './errands.ts';
-import type { Errand, Errands } from './errands.ts';
+import type { AwaitedCalls } from '../record.ts';
+import type { IdempotentState } from '../state-machine/idempotent.ts';
+import { NO_BREAKERS, breakerStateOf } from './breakers.ts';
+import { admitOrRefuse, recordCallResult } from './admission.ts';
+import type { AdmissionState } from './admission.ts';
+import {
+  retryDueCalls,
+  callNoteFields,
+  retryCallSoon,
+  armCallTimer,
+  callResultCommand,
+  syncCalls,
+} from './outbound-calls.ts';
+import type { OutboundCall, OutboundCalls } from './outbound-calls.ts';
 import { termAt } from './log.ts';
-import { FULL } from './rates.ts';
+import { FULL } from './token-bucket.ts';
 import type { RaftConfig } from './settings.ts';
 import type { RaftState, RaftTypes } from './state.ts';
-import { answerFrom, askedIn, keeping } from './waiting.ts';
-import type { Waiting } from './waiting.ts';
+import { replyToFinished, clientRequestIn, withholdingPending } from './pending-replies.ts';
+import type { PendingReply } from './pending-replies.ts';
 
-interface CallingState extends RaftState, Door {
-  // Of a leader: gone when it is one no longer.
-  readonly waiting: Map<OperationId, Waiting>;
-  readonly errands: Errands;
-  /** The term in which it has looked at every key; 0 = it does not lead. */
+interface CallingState extends RaftState, AdmissionState {
+  // Clients waiting for an outcome. Leader only; cleared on stepping down.
+  readonly waiting: Map<OperationId, PendingReply>;
+  readonly errands: OutboundCalls;
+  /** The term in which this leader last scanned all keys for pending calls; 0 if not leading. */
   calledIn: number;
 }
 
-/** A leader that has committed something of its own term knows all that was committed before. */
+/** True for a leader that has committed an entry in its term, and so knows all earlier commits. */
 const leads = ({ role, log, commitIndex, term }: RaftState): boolean =>
   role.kind === 'leader' && termAt(log, commitIndex) === term;
 
-/** Whether a wish is on its way into the log, or waits for a call that has a time limit. */
-function isUnderWay({ role, errands }: CallingState, wish: OperationId): boolean {
-  if (role.kind === 'leader' && role.writes.has(wish)) return true;
+/** True if the operation is being committed, or is waiting for a call that has a timeout. */
+function isUnderWay({ role, errands }: CallingState, operation: OperationId): boolean {
+  if (role.kind === 'leader' && role.writes.has(operation)) return true;
   return [...errands.values()].some(
-    ({ call }) => call.patience !== undefined && wishOf(call.id) === wish,
+    ({ call }) => call.patience !== undefined && parentOperation(call.id) === operation,
   );
 }
 
-function leaveOffice(state: CallingState, out: Out<RaftTypes>): void {
+function clearLeaderState(state: CallingState, out: Out<RaftTypes>): void {
   if (state.calledIn === 0) return;
   state.calledIn = 0;
   state.waiting.clear();
@@ -51,59 +57,80 @@ function leaveOffice(state: CallingState, out: Out<RaftTypes>): void {
   out.cancelTimer('call');
 }
 
-/** `now`: by the replica's steady clock. Null: it calls nobody, or does not lead. */
-export function awaitedBy(replica: object, service: string, now: Micros): Awaited | null {
+/**
+ * Returns the pending calls to `service` and its breaker state at monotonic time `now`. Null unless this is a
+ * calling leader.
+ */
+export function awaitedBy(replica: object, service: string, now: Micros): AwaitedCalls | null {
   const state = replica as CallingState;
   if (!state.calledIn) return null;
   const calls = [...state.errands.values()]
     .filter(({ call }) => call.service === service)
     .map(({ call, nextAt }) => ({ call: call.id, nextAt }));
-  return { calls, breaker: stateOf(state.breakers, service, now) };
+  return { calls, breaker: breakerStateOf(state.breakers, service, now) };
 }
 
-/** `limits`: wishes a second that are let in, by a service that they need. */
+/** After each step, replies to finished operations and starts newly required calls. */
+function afterStep(
+  raft: Protocol<RaftTypes>,
+  kindOf: KindOf,
+  state: CallingState,
+  now: Micros,
+  out: Out<RaftTypes>,
+  forgets: boolean,
+): void {
+  const machine = state.machine as IdempotentState;
+  const { changed } = machine;
+  if (changed.length > 0) machine.changed = [];
+  if (!leads(state)) return clearLeaderState(state, out);
+  const isNew = state.calledIn !== state.term && !forgets;
+  state.calledIn = state.term;
+  const keys = isNew ? raft.versions(state).map(({ key }) => key) : changed;
+  for (const key of keys) {
+    const held = raft.held(state, key);
+    replyToFinished(state.waiting, state.self, key, held, kindOf, out);
+    syncCalls(state.errands, key, kindOf(key).calls?.(held, key) ?? [], state.term, now, out);
+  }
+  if (keys.length > 0) armCallTimer(state.errands, now, out);
+}
+
+/** Wraps `raft` with outbound calls. `limits`: requests admitted per second, by required service. */
 export function createCallingRaft(
   raft: Protocol<RaftTypes>,
   kindOf: KindOf,
   limits?: Readonly<Record<string, number>>,
 ): Protocol<RaftTypes> {
-  /** Whether a wish is refused before anything is done for it. */
+  /** Applies admission control. Returns true if the request was refused, before any effect. */
   const refuses = (
     state: CallingState,
     input: Input<RaftTypes>,
     { breaker }: RaftConfig,
     out: Out<RaftTypes>,
   ): boolean => {
-    const asked = (breaker ?? limits) && state.role.kind === 'leader' && askedIn(input, state.self);
+    const asked =
+      (breaker ?? limits) && state.role.kind === 'leader' && clientRequestIn(input, state.self);
     if (!asked) return false;
     const { request, origin } = asked;
     const { op, id } = request;
     const needs =
       op.f === 'update' && kindOf(op.key).needs?.(raft.held(state, op.key), op.key, op.change, id);
-    const guards = { breaker, limits, isUnderWay: (wish: OperationId) => isUnderWay(state, wish) };
-    const why = barred(state, { id, needs: needs || [] }, guards, input.steady ?? input.now, out);
+    const guards = {
+      breaker,
+      limits,
+      isUnderWay: (operation: OperationId) => isUnderWay(state, operation),
+    };
+    const why = admitOrRefuse(
+      state,
+      { id, needs: needs || [] },
+      guards,
+      input.steady ?? input.now,
+      out,
+    );
     if (!why) return false;
     const reply = { outcome: 'failed', why, answeredBy: [] } as const;
     if (origin === state.self) out.respond(id, reply);
     else out.send(origin, { kind: 'forward-reply', id, reply });
     return true;
-  };
-
-  /** After each step: who can be told, and what has to be asked now. */
-  const tend = (state: CallingState, now: Micros, out: Out<RaftTypes>, forgets: boolean): void => {
-    const machine = state.machine as Remembering;
-    const { changed } = machine;
-    if (changed.length > 0) machine.changed = [];
-    if (!leads(state)) return leaveOffice(state, out);
-    const isNew = state.calledIn !== state.term && !forgets;
-    state.calledIn = state.term;
-    const keys = isNew ? raft.versions(state).map(({ key }) => key) : changed;
-    for (const key of keys) {
-      const held = raft.held(state, key);
-      answerFrom(state.waiting, state.self, key, held, kindOf, out);
-      want(state.errands, key, kindOf(key).calls?.(held, key) ?? [], state.term, now, out);
-    }
-    if (keys.length > 0) setTimer(state.errands, now, out);
   };
 
   return {
@@ -125,29 +152,30 @@ export function createCallingRaft(
       const state = raftState as CallingState;
       const { errands } = state;
       const { now: shown, steady = shown } = input;
-      const kept = keeping(state.waiting, state.self, out);
+      const effects = withholdingPending(state.waiting, state.self, out);
       const propose = (request: Request): void =>
-        raft.step(state, { kind: 'invoke', now: shown, steady, request }, config, kept);
-      const hear = (errand: Errand, answer: Returned, why?: Why): void => {
-        out.note({ kind: 'call-returned', ...named(errand.call), answer });
-        if (config.breaker) learn(state, errand.call, answer, config.breaker, steady, out);
-        propose(told(errand, answer, why));
+        raft.step(state, { kind: 'invoke', now: shown, steady, request }, config, effects);
+      const onCallResult = (outbound: OutboundCall, answer: Returned, why?: Why): void => {
+        out.note({ kind: 'call-returned', ...callNoteFields(outbound.call), answer });
+        if (config.breaker)
+          recordCallResult(state, outbound.call, answer, config.breaker, steady, out);
+        propose(callResultCommand(outbound, answer, why));
       };
       if (input.kind === 'returned') {
         const { outcome, why } = input.reply;
-        const errand = errands.get(input.id);
-        if (errand && (outcome === 'ok' || outcome === 'declined')) {
-          hear(errand, outcome === 'ok' ? 'yes' : 'no', why);
-        } else if (errand) {
-          refuse(errands, errand, steady);
-          setTimer(errands, steady, out);
+        const outbound = errands.get(input.id);
+        if (outbound && (outcome === 'ok' || outcome === 'declined')) {
+          onCallResult(outbound, outcome === 'ok' ? 'yes' : 'no', why);
+        } else if (outbound) {
+          retryCallSoon(errands, outbound, steady);
+          armCallTimer(errands, steady, out);
         }
       } else if (input.kind === 'timeout' && input.timer === 'call') {
-        const unanswered = askAgain(errands, steady, out);
-        setTimer(errands, steady, out);
-        for (const errand of unanswered) hear(errand, 'silent');
-      } else if (!refuses(state, input, config, out)) raft.step(state, input, config, kept);
-      tend(state, steady, out, config.bug === 'successor-asks-nobody');
+        const unanswered = retryDueCalls(errands, steady, out);
+        armCallTimer(errands, steady, out);
+        for (const outbound of unanswered) onCallResult(outbound, 'silent');
+      } else if (!refuses(state, input, config, out)) raft.step(state, input, config, effects);
+      afterStep(raft, kindOf, state, steady, out, config.bug === 'successor-asks-nobody');
     },
   };
 }

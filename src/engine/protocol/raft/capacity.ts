@@ -1,12 +1,12 @@
 /**
- * Raft for a service that carries out only so many changes a second. The leader declines the rest, and does
- * so through the log: the same id asked again, of a successor too, gets the same no.
+ * Wraps Raft with a limit on changes per second. The leader declines the excess through the log, so that a retry
+ * gets the same reply, even from a new leader.
  */
-import type { KindOf } from '../../data/record.ts';
+import type { KindOf } from '../../datatypes/record.ts';
 import type { Input, Micros, Protocol, Request } from '../../model.ts';
-import { taken } from './rates.ts';
+import { takeToken } from './token-bucket.ts';
 import type { RaftState, RaftTypes } from './state.ts';
-import { askedIn } from './waiting.ts';
+import { clientRequestIn } from './pending-replies.ts';
 
 interface LimitedState extends RaftState {
   fullAt: Micros;
@@ -17,19 +17,19 @@ function withRequest(input: Input<RaftTypes>, request: Request): Input<RaftTypes
   return input.kind === 'deliver' ? { ...input, message: { kind: 'forward', request } } : input;
 }
 
-/** `capacity`: changes a second. */
+/** Wraps `raft` with a limit of `capacity` changes per second. */
 export function createLimitedRaft(
   raft: Protocol<RaftTypes>,
   kindOf: KindOf,
   capacity: number,
 ): Protocol<RaftTypes> {
   const admitted = (state: LimitedState, input: Input<RaftTypes>): Input<RaftTypes> => {
-    const request = state.role.kind === 'leader' && askedIn(input, state.self)?.request;
+    const request = state.role.kind === 'leader' && clientRequestIn(input, state.self)?.request;
     if (!request || request.op.f !== 'update') return input;
     const { op } = request;
     const change = kindOf(op.key).decline?.(op.change);
     if (!change) return input;
-    const fullAt = taken(state.fullAt, capacity, input.steady ?? input.now);
+    const fullAt = takeToken(state.fullAt, capacity, input.steady ?? input.now);
     if (fullAt === null) return withRequest(input, { ...request, op: { ...op, change } });
     state.fullAt = fullAt;
     return input;

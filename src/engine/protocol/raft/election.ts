@@ -4,35 +4,35 @@ import { lastIndex, termAt } from './log.ts';
 import type { RaftMessage, RaftNote } from './messages.ts';
 import { advanceReads } from './reads.ts';
 import { advanceCommit, appendToLog, confirmRounds, startRound } from './replicate.ts';
-import { learnLeader, onAskReply } from './requests.ts';
+import { learnLeader, onProbeReply } from './requests.ts';
 import { adoptTerm, loseLeader, resetElectionTimer, stepDown } from './roles.ts';
 import { FOLLOWER, elected, gathered, isUpToDate, persistVote } from './state.ts';
-import type { Context, Leadership, RaftState } from './state.ts';
+import type { RaftContext, LeaderState, RaftState } from './state.ts';
 
 type Message<K extends RaftMessage['kind']> = Extract<RaftMessage, { kind: K }>;
 type RefusedWhy = Extract<RaftNote, { kind: 'refused-vote' }>['why'];
 
-/** Followers heard no leader, candidates won no election, or a leader heard no majority. */
-export function onElectionTimeout(state: RaftState, context: Context): void {
+/** On a leader, steps down for lack of a majority. Otherwise starts an election or pre-vote. */
+export function onElectionTimeout(state: RaftState, context: RaftContext): void {
   if (state.role.kind === 'leader') {
     stepDown(state, state.role, context, 'lost-majority');
     return;
   }
   loseLeader(state, context);
-  if (!mayStand(state)) resetElectionTimer(context);
+  if (!mayCampaign(state)) resetElectionTimer(context);
   else if (context.config.preVote) becomePreCandidate(state, context);
   else becomeCandidate(state, context);
 }
 
 /**
- * Who decides nothing does not want to lead, unless it may be needed to commit just that (dissertation
+ * A non-voter campaigns only while its removal is uncommitted, since it may be needed to commit it (dissertation
  * 4.2.2, Figure 4.6).
  */
-const mayStand = ({ self, configuration, commitIndex }: RaftState): boolean =>
+const mayCampaign = ({ self, configuration, commitIndex }: RaftState): boolean =>
   configuration.index > commitIndex || configuration.groups.some((group) => group.includes(self));
 
-/** Asks whether an election could be won before disturbing anybody with a new term. */
-function becomePreCandidate(state: RaftState, context: Context): void {
+/** Starts a pre-vote: checks that an election could be won before incrementing the term. */
+function becomePreCandidate(state: RaftState, context: RaftContext): void {
   const { out } = context;
   const votes = new Set([state.self]);
   state.role = { kind: 'pre-candidate', votes };
@@ -51,7 +51,7 @@ function becomePreCandidate(state: RaftState, context: Context): void {
   }
 }
 
-function becomeCandidate(state: RaftState, context: Context): void {
+function becomeCandidate(state: RaftState, context: RaftContext): void {
   const { out } = context;
   state.term++;
   state.votedFor = state.self;
@@ -72,11 +72,11 @@ function becomeCandidate(state: RaftState, context: Context): void {
   }
 }
 
-function becomeLeader(state: RaftState, context: Context, votes: ReadonlySet<ReplicaId>): void {
+function becomeLeader(state: RaftState, context: RaftContext, votes: ReadonlySet<ReplicaId>): void {
   const { config, now, out } = context;
   const next = lastIndex(state.log) + 1;
-  // Rounds are named by this clock, which may show any number: nothing acknowledged is older.
-  const lead: Leadership = {
+  // Rounds are identified by this clock's time, which is arbitrary, so start all counters at `now`.
+  const lead: LeaderState = {
     kind: 'leader',
     progress: state.members.map(() => ({ match: 0, next, probing: false, acked: now })),
     round: now,
@@ -96,7 +96,7 @@ function becomeLeader(state: RaftState, context: Context, votes: ReadonlySet<Rep
   } else {
     out.cancelTimer('election');
   }
-  // §8: a no-op at the start of the term tells the leader which entries are committed.
+  // §8: a no-op at the start of the term lets the leader learn which entries are committed.
   appendToLog(state, lead, context, { term: state.term, kind: 'no-op' });
   startRound(state, lead, context);
   advanceCommit(state, lead, context);
@@ -104,25 +104,25 @@ function becomeLeader(state: RaftState, context: Context, votes: ReadonlySet<Rep
   advanceReads(state, lead, context);
 }
 
-/** The leader's heartbeat, often enough to keep followers from timing out (§5.2). */
-export function onHeartbeatTimeout(state: RaftState, context: Context): void {
+/** Sends the leader's periodic heartbeats, which keep followers from timing out (§5.2). */
+export function onHeartbeatTimeout(state: RaftState, context: RaftContext): void {
   const { config, out } = context;
   if (state.role.kind !== 'leader') return;
   startRound(state, state.role, context);
-  // Who decides alone has its majority already.
+  // A sole voter is its own majority and confirms the round at once.
   confirmRounds(state, state.role, context);
   out.setTimer('heartbeat', config.heartbeat, config.heartbeat);
 }
 
-/** §5.2, §5.4.1: one vote a term, first come first served, to a log no older than ours. */
+/** Grants one vote per term, to the first candidate whose log is at least as up to date (§5.2, §5.4.1). */
 export function onRequestVote(
   state: RaftState,
-  context: Context,
+  context: RaftContext,
   from: ReplicaId,
   message: Message<'request-vote'>,
 ): void {
   const { config, out } = context;
-  // A lease rests on this: whoever acknowledged a leader helps nobody to depose it for a while.
+  // Leases depend on this: a replica that recently acknowledged a leader refuses to vote.
   const isSticky = config.stickyLeader && config.checkQuorum && message.term > state.term;
   const bound = (config.lease > 0 || isSticky) && hearsLeader(state, context);
   if (message.term > state.term && !bound) adoptTerm(state, context, message.term);
@@ -151,7 +151,7 @@ function whyNoVote(
 
 export function onRequestVoteReply(
   state: RaftState,
-  context: Context,
+  context: RaftContext,
   from: ReplicaId,
   { term, granted }: Message<'request-vote-reply'>,
 ): void {
@@ -165,18 +165,21 @@ export function onRequestVoteReply(
   if (elected(state, votes)) becomeLeader(state, context, votes);
 }
 
-/** Dissertation 4.2.3. With leases also who has lost sight of its leader is bound by what it told it. */
-function hearsLeader({ role, leader, heardAt }: RaftState, { config, now }: Context): boolean {
+/**
+ * True if this replica leads or recently heard from a leader (dissertation 4.2.3). With leases, this holds even if
+ * it no longer knows the leader.
+ */
+function hearsLeader({ role, leader, heardAt }: RaftState, { config, now }: RaftContext): boolean {
   const since = now - heardAt;
-  // A clock set back would make the last word of a leader lie in the future, for long.
+  // If the clock was set back, `heardAt` is in the future and must not count as recent.
   const recently = since >= 0 && since < config.electionTimeoutMin;
   return role.kind === 'leader' || (recently && (leader !== null || config.lease > 0));
 }
 
-/** Would this replica vote for the sender? The answer binds nobody, and no state changes. */
+/** Replies whether this replica would vote for the sender. Non-binding; changes no state. */
 export function onPreVote(
   state: RaftState,
-  context: Context,
+  context: RaftContext,
   from: ReplicaId,
   { term, lastLogIndex, lastLogTerm, round, serves }: Message<'pre-vote'>,
 ): void {
@@ -197,13 +200,13 @@ export function onPreVote(
 
 export function onPreVoteReply(
   state: RaftState,
-  context: Context,
+  context: RaftContext,
   from: ReplicaId,
   { term, granted, round }: Message<'pre-vote-reply'>,
 ): void {
   if (!granted && term > state.term) adoptTerm(state, context, term);
   if (round > 0) {
-    onAskReply(state, context, from, round);
+    onProbeReply(state, context, from, round);
     return;
   }
   if (state.role.kind !== 'pre-candidate' || !granted || term !== state.term + 1) return;

@@ -1,6 +1,6 @@
-/** All that Raft does beyond elections, replication and reads by the leader (see `Extension`). */
+/** The optional parts of Raft: snapshots, membership changes and follower reads (see `Extension`). */
 import { answerOwnReads, onReadIndex } from './follower-reads.ts';
-import { changeMembers, onStored, proveAlone } from './membership.ts';
+import { changeMembers, onStored, confirmAsSoleVoter } from './membership.ts';
 import { compact, onInstallSnapshot, sendSnapshot } from './snapshots.ts';
 import type { Extension } from './state.ts';
 
@@ -8,7 +8,7 @@ export const raftExtension: Extension = {
   begin: compact,
   end: (state, context) => {
     answerOwnReads(state, context);
-    proveAlone(state, context);
+    confirmAsSoleVoter(state, context);
     changeMembers(state, context);
   },
   stored: onStored,

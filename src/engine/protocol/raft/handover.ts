@@ -1,7 +1,7 @@
-/** What a replica of Raft leaves to one that decides without a majority. */
-import { NO_HISTORY, join as joinVectors } from '../../causality/version-vector.ts';
-import type { Kind, KindOf } from '../../data/record.ts';
-import { allWallets } from '../../data/wallet/record.ts';
+/** Exports a Raft replica's data when its service switches to a protocol without consensus. */
+import { NO_HISTORY, joinVectors } from '../../causality/version-vector.ts';
+import type { Kind, KindOf } from '../../datatypes/record.ts';
+import { allWallets } from '../../datatypes/wallet/record.ts';
 import type { ClientId, HeldVersion, Key, OperationId, StateMachine, Value } from '../../model.ts';
 import { hasJoined, isJoining } from './joining.ts';
 import { entryAt, termAt } from './log.ts';
@@ -9,16 +9,16 @@ import type { Merging } from './merging.ts';
 import type { RaftState } from './state.ts';
 
 /**
- * What it never brought to the log is older than all that is in it: this makes a stamp less than 1, and
- * keeps the order. A power of two loses no digit.
+ * Scales the stamps of versions that never reached the log to below 1, so they order before all logged ones. A
+ * power of two loses no precision.
  */
-const AGE = 2 ** -50;
+const UNMERGED_STAMP_SCALE = 2 ** -50;
 
 /**
- * Its snapshot and whole log, entries included that it has not applied: nobody can tell any more whether
- * they were committed. Stamped (term, index), which is below every stamp that a clock makes.
+ * Returns the versions after applying the whole log, including entries not known to be committed. They are stamped
+ * (term, index), which orders below every clock timestamp.
  */
-export function leaves(
+export function exportVersions(
   state: RaftState,
   machine: StateMachine,
   kindOf: KindOf = allWallets,
@@ -44,7 +44,7 @@ export function leaves(
   const taken = isJoining(state) ? (applied as Merging).merged : null;
   const versions = written.map((version): HeldVersion => {
     const [index] = version.stamp;
-    // The terms of entries that were dropped are forgotten: none is above that of the first one kept.
+    // A compacted entry's term is unknown, so use its upper bound: the term of the first retained entry.
     const seen = replaced.get(version.key) ?? null;
     const left = {
       ...version,
@@ -62,11 +62,11 @@ export function leaves(
     );
   });
   const known = new Set(versions.map(({ key }) => key));
-  const kept = brings.filter(({ key }) => !known.has(key));
-  return [...versions, ...kept.map(aged)];
+  const unmerged = brings.filter(({ key }) => !known.has(key));
+  return [...versions, ...unmerged.map(aged)];
 }
 
-/** Of data that merges nothing is older: what the log has made of it is joined with what never came there. */
+/** For a CRDT, joins the logged value with the replica's own version that never reached the log. */
 function joinedWith(
   version: HeldVersion,
   own: HeldVersion | undefined,
@@ -80,5 +80,5 @@ function joinedWith(
 
 const aged = (version: HeldVersion): HeldVersion => ({
   ...version,
-  stamp: [version.stamp[0] * AGE, version.stamp[1]],
+  stamp: [version.stamp[0] * UNMERGED_STAMP_SCALE, version.stamp[1]],
 });

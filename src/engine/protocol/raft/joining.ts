@@ -1,11 +1,10 @@
 /**
- * Raft for a service that has just begun to decide by majority. Every replica begins with an empty log and
- * its versions of before. It brings them to whoever leads, as one entry of the log; cut off from a leader it
- * keeps them. The leader opens the service once a majority has brought theirs and all others that can be
- * reached have had the time to.
+ * Raft for a service that has just switched to it. Each replica starts with an empty log and submits its earlier
+ * versions to the leader as one entry, keeping them while no leader is reachable. The leader opens the service
+ * once a majority has submitted and the other reachable replicas have had time to.
  */
-import type { KindOf } from '../../data/record.ts';
-import { allWallets } from '../../data/wallet/record.ts';
+import type { KindOf } from '../../datatypes/record.ts';
+import { allWallets } from '../../datatypes/wallet/record.ts';
 import { operationId } from '../../model.ts';
 import type {
   HeldVersion,
@@ -22,26 +21,26 @@ import { createRaft } from './raft.ts';
 import { onForward } from './requests.ts';
 import type { RaftConfig } from './settings.ts';
 import { gathered } from './state.ts';
-import type { Context, Extension, RaftState, RaftTypes } from './state.ts';
+import type { RaftContext, Extension, RaftState, RaftTypes } from './state.ts';
 import { carries, serves } from './wire.ts';
 
-/** A replica's settings, and what it had when Raft took over: on its disk for good. */
+/** A replica's configuration, plus the versions it held at the switch, which survive crashes. */
 export interface JoiningConfig extends RaftConfig {
   readonly brings: readonly HeldVersion[];
-  /** When that was. */
+  /** Time of the switch to Raft. */
   readonly since: Micros;
 }
 
 export interface JoiningState extends RaftState {
   readonly brings: readonly HeldVersion[];
   readonly since: Micros;
-  /** Whom it has told of them, in which term, and when. */
+  /** The term and time at which this replica last submitted its versions to a leader. */
   told: { readonly term: number; readonly at: Micros };
-  /** Since when it leads; null: it does not. */
+  /** When this replica became leader; null if it is not the leader. */
   leadsSince: Micros | null;
 }
 
-/** Sessions of their own, below those of all clients: what comes twice is merged once. */
+/** Negative client ids give these requests their own sessions, so that duplicates are merged once. */
 const OPENER = -2;
 const joinerOf = (replica: ReplicaId): number => OPENER - 1 - replica;
 
@@ -56,14 +55,11 @@ const requestOf = (client: number, merge: MergeRequest['merge']): MergeRequest =
 
 export const isJoining = (state: object): state is JoiningState => 'brings' in state;
 
-/**
- * Whether the log, as far as this replica has applied it, has what it brings. Until then that is what the
- * replica holds.
- */
+/** True once this replica has applied the entry with its own versions. Until then it reports its pre-switch data. */
 export const hasJoined = ({ sessions, self }: RaftState): boolean => sessions.has(joinerOf(self));
 
-/** Tells the leader now, and again if it has not heard of it in time. */
-function bring(state: JoiningState, context: Context): void {
+/** Submits this replica's pre-switch versions to the leader, and retries after a timeout. */
+function submitVersions(state: JoiningState, context: RaftContext): void {
   const { leader, term, told, self } = state;
   if (leader === null || hasJoined(state)) return;
   const { now, config, out } = context;
@@ -74,8 +70,11 @@ function bring(state: JoiningState, context: Context): void {
   else out.send(leader, { kind: 'forward', request });
 }
 
-/** Whoever can be reached has answered within the shortest election time-out, or nobody could lead. */
-function open(state: JoiningState, context: Context): void {
+/**
+ * Opens the service once all replicas have submitted, or a majority has and the minimum election timeout (enough
+ * for any reachable replica) has passed.
+ */
+function open(state: JoiningState, context: RaftContext): void {
   const { open: isOpen, brought } = state.machine as Merging;
   if (isOpen) return;
   const { now, config } = context;
@@ -90,7 +89,7 @@ function open(state: JoiningState, context: Context): void {
   onForward(state, context, state.self, requestOf(OPENER, 'open'));
 }
 
-/** The versions in a message: also those that are merged. */
+/** The versions that a message carries, including those in merge requests. */
 function versionsIn(message: RaftMessage): readonly VersionId[] {
   if (message.kind !== 'append-entries') return carries(message);
   return message.entries.flatMap((entry) => {
@@ -101,18 +100,18 @@ function versionsIn(message: RaftMessage): readonly VersionId[] {
   });
 }
 
-/** Raft replicating `machine`, whose first state is merged from what its replicas bring. */
+/** Creates Raft over `machine`, with an initial state merged from the replicas' pre-switch versions. */
 export function createJoiningRaft<S extends object>(
   machine: StateMachine<S>,
-  deciders: readonly ReplicaId[],
+  voters: readonly ReplicaId[],
   extension: Extension,
   kindOf: KindOf = allWallets,
 ): Protocol<RaftTypes> {
-  const raft = createRaft(createMerging(machine, deciders, kindOf), {
+  const raft = createRaft(createMerging(machine, voters, kindOf), {
     ...extension,
     end(state, context) {
       extension.end(state, context);
-      bring(state as JoiningState, context);
+      submitVersions(state as JoiningState, context);
       open(state as JoiningState, context);
     },
   });
@@ -135,7 +134,7 @@ export function createJoiningRaft<S extends object>(
       return own?.value ?? machine.read(inner(state), { f: 'read', key }).seen!;
     },
     versions: (state) => (hasJoined(state) ? raft.versions(state) : (state as JoiningState).brings),
-    // What it has not brought yet it keeps for itself.
+    // Versions that are not in the log yet count as hints for this replica itself.
     hintsFor: (state) =>
       hasJoined(state)
         ? []

@@ -1,62 +1,58 @@
 /**
- * The replicated log (§5.3). Index 0 holds the bootstrap configuration, so the paper's 1-based indices
- * stand. What a snapshot stands for is dropped from the front (§7), except its last entry: the next one
- * must follow on it. A clone shares the array: it is only ever pushed to, and each owner trusts no more
- * than its own length, so cloning costs nothing.
+ * The replicated log (§5.3). Index 0 holds the bootstrap configuration, so indices match the paper's. Compaction
+ * (§7) drops a prefix but keeps its last entry, for the consistency check. Clones share the append-only array and
+ * each reads only up to its own length, so cloning is O(1).
  */
 import type { ReplicaId, Request } from '../../model.ts';
 
-export type Entry =
+export type RaftEntry =
   | {
       readonly term: number;
       readonly kind: 'configuration';
-      /** Who decides. */
+      /** The voting members. */
       readonly members: readonly ReplicaId[];
-      /** Who decides with them, and by themselves afterwards: joint consensus (§6). */
+      /** The new voters during joint consensus (§6). */
       readonly next?: readonly ReplicaId[];
-      /** Of the operator's word that it follows; absent: nobody has said anything. */
+      /** Sequence number of the operator's request behind this change; absent if there was none. */
       readonly order?: number;
     }
   | { readonly term: number; readonly kind: 'no-op' }
   | { readonly term: number; readonly kind: 'command'; readonly request: Request };
 
 export interface Log {
-  /** From index `first` on. Shared with clones; what lies beyond `length` belongs to others. */
-  entries: Entry[];
-  /** Index of the oldest entry that is kept. */
+  /** The entries from index `first` on. Shared with clones, which own anything past `length`. */
+  entries: RaftEntry[];
+  /** Index of the oldest retained entry. */
   first: number;
-  /** One past the last index: all entries there ever were, entry 0 included. */
+  /** The last index plus one, counting compacted entries and entry 0. */
   length: number;
 }
 
-const NO_ENTRIES: readonly Entry[] = [];
+const NO_ENTRIES: readonly RaftEntry[] = [];
 
-/** A log whose oldest entry has the index `first`. */
+/** Creates an empty log whose first entry will have index `first`. */
 export const createLog = (first = 0): Log => ({ entries: [], first, length: first });
 export const cloneLog = (log: Log): Log => ({ ...log });
 export const lastIndex = (log: Log): number => log.length - 1;
 
-export function entryAt(log: Log, index: number): Entry | undefined {
+export function entryAt(log: Log, index: number): RaftEntry | undefined {
   return index < log.length ? log.entries[index - log.first] : undefined;
 }
 
-/** The term of an entry; -1 where the log has none. */
+/** The term of the entry at `index`; -1 if there is none. */
 export function termAt(log: Log, index: number): number {
   return entryAt(log, index)?.term ?? -1;
 }
 
-/**
- * Whether the log has this entry, or had it: what has been dropped was committed, and so it is the same
- * everywhere.
- */
+/** True if the log has an entry with this index and term. Compacted entries are committed, so they always match. */
 export function agrees(log: Log, index: number, term: number): boolean {
   return index < log.first || termAt(log, index) === term;
 }
 
-export function appendEntry(log: Log, entry: Entry): void {
-  const kept = log.length - log.first;
-  // Another clone has written beyond our end, or we truncated: the shared array is no longer ours.
-  if (log.entries.length !== kept) log.entries = log.entries.slice(0, kept);
+export function appendEntry(log: Log, entry: RaftEntry): void {
+  const retained = log.length - log.first;
+  // Copy the shared array if a clone has appended to it or this log was truncated.
+  if (log.entries.length !== retained) log.entries = log.entries.slice(0, retained);
   log.entries.push(entry);
   log.length++;
 }
@@ -66,13 +62,13 @@ export function truncateFrom(log: Log, index: number): void {
   log.length = index;
 }
 
-/** At most `limit` entries from `from` on, which must not be dropped yet. */
-export function entriesFrom(log: Log, from: number, limit = Infinity): readonly Entry[] {
+/** Returns up to `limit` entries starting at `from`, which must not be compacted. */
+export function entriesFrom(log: Log, from: number, limit = Infinity): readonly RaftEntry[] {
   if (from >= log.length) return NO_ENTRIES;
   return log.entries.slice(from - log.first, Math.min(log.length, from + limit) - log.first);
 }
 
-/** First index of the run of entries that share the term of `index` (a conflict hint, §5.3). */
+/** The first index with the same term as the entry at `index` (a conflict hint, §5.3). */
 export function firstOfTerm(log: Log, index: number): number {
   const term = termAt(log, index);
   let first = index;
@@ -83,7 +79,7 @@ export function firstOfTerm(log: Log, index: number): number {
 /** Last index at or below `index` whose entry has the given term, or -1. */
 export function lastOfTerm(log: Log, index: number, term: number): number {
   let last = Math.min(index, lastIndex(log));
-  // Terms never decrease along a log, so the search ends where they drop below.
+  // Terms never decrease along a log, so stop at the first term that is not higher.
   while (termAt(log, last) > term) last--;
   return termAt(log, last) === term ? last : -1;
 }

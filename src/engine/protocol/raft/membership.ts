@@ -1,28 +1,27 @@
 /**
- * Who decides changes through the log (§6, dissertation 4): a configuration is in force as soon as it is
- * appended. Every replica of the service gets all entries all the time, so whoever is added has long
- * followed as a learner, as in etcd and TiKV, and whoever is removed goes on as one.
+ * Membership changes (§6, dissertation 4). A configuration takes effect as soon as it is appended. Every replica
+ * always receives all entries, so non-voters are learners, as in etcd and TiKV.
  */
 import type { ReplicaId } from '../../model.ts';
 import { entryAt, lastIndex, termAt } from './log.ts';
-import type { Entry } from './log.ts';
+import type { RaftEntry } from './log.ts';
 import type { Configuration } from './messages.ts';
 import { advanceCommit, appendToLog, confirmRounds, replicate } from './replicate.ts';
 import { stepDown } from './roles.ts';
-import type { Context, Leadership, RaftState } from './state.ts';
+import type { RaftContext, LeaderState, RaftState } from './state.ts';
 
-/** Entries that a learner may lack when it gets its vote: about what one message carries. */
-const NEARLY = 64;
+/** How many entries a learner may lag when it is promoted: about one message's worth. */
+const MAX_LEARNER_LAG = 64;
 
 type Members = readonly ReplicaId[];
-type Configured = Extract<Entry, { kind: 'configuration' }>;
+type Configured = Extract<RaftEntry, { kind: 'configuration' }>;
 
 const configurationOf = (
   { members, next, order = 0 }: Configured,
   index: number,
 ): Configuration => ({ index, groups: next ? [members, next] : [members], order });
 
-/** The configuration in force once the log reaches up to `index`. */
+/** The configuration in effect at log position `index`. */
 export function configurationAt({ log, settled }: RaftState, index: number): Configuration {
   for (let at = index; at > Math.max(settled.index, log.first); at--) {
     const entry = entryAt(log, at);
@@ -31,7 +30,7 @@ export function configurationAt({ log, settled }: RaftState, index: number): Con
   return settled;
 }
 
-/** The log has other entries from `from` on; a configuration may be gone with those that were there. */
+/** Updates the configuration after the log changed from index `from` on, which may have truncated it. */
 export function onStored(state: RaftState, from: number): void {
   const { log, configuration } = state;
   if (configuration.index >= from) state.configuration = configurationAt(state, lastIndex(log));
@@ -44,7 +43,7 @@ export function onStored(state: RaftState, from: number): void {
 const same = (a: Members, b: Members): boolean =>
   a.length === b.length && a.every((id) => b.includes(id));
 
-/** One server at a time: first those that come, then those that go, the leader last. */
+/** The next single-server change towards `wanted`: additions first, then removals, the leader last. */
 function oneCloser(members: Members, wanted: Members, self: ReplicaId): Members {
   const comes = wanted.find((id) => !members.includes(id));
   if (comes !== undefined) return [...members, comes].toSorted((a, b) => a - b);
@@ -54,10 +53,10 @@ function oneCloser(members: Members, wanted: Members, self: ReplicaId): Members 
 }
 
 /**
- * Who alone decides proves each round by itself: learners that are silent must not depose it. A service
- * of a single copy has no learners, and steps down as it always has: shared links keep their runs.
+ * A sole voter confirms its own rounds, so that silent learners cannot depose it. Single-replica services are
+ * excluded, so that existing share links replay unchanged.
  */
-export function proveAlone(state: RaftState, context: Context): void {
+export function confirmAsSoleVoter(state: RaftState, context: RaftContext): void {
   const { configuration, members, role: lead, self } = state;
   if (lead.kind !== 'leader' || members.length === 1) return;
   for (const group of configuration.groups) if (group.length > 1 || group[0] !== self) return;
@@ -66,8 +65,8 @@ export function proveAlone(state: RaftState, context: Context): void {
 
 function append(
   state: RaftState,
-  lead: Leadership,
-  context: Context,
+  lead: LeaderState,
+  context: RaftContext,
   change: Pick<Configured, 'members' | 'next' | 'order'>,
 ): void {
   appendToLog(state, lead, context, { term: state.term, kind: 'configuration', ...change });
@@ -76,11 +75,11 @@ function append(
   advanceCommit(state, lead, context);
 }
 
-/** Brings the leader's configuration a step closer to what an operator wants. */
-export function changeMembers(state: RaftState, context: Context): void {
+/** Moves the leader's configuration one step towards the requested membership. */
+export function changeMembers(state: RaftState, context: RaftContext): void {
   const { configuration, commitIndex, role: lead, self, wanted } = state;
   const { bug, membership } = context.config;
-  // One change at a time (dissertation 4.1).
+  // Allow only one uncommitted change at a time (dissertation 4.1).
   if (lead.kind !== 'leader' || configuration.index > commitIndex) return;
   const { groups, order } = configuration;
   const members = groups[0]!;
@@ -90,19 +89,19 @@ export function changeMembers(state: RaftState, context: Context): void {
     return;
   }
   if (!members.includes(self)) {
-    // What removed it is committed: it is not needed any more (4.2.2).
+    // The leader's own removal is committed, so it steps down (dissertation 4.2.2).
     stepDown(state, lead, context, 'removed');
     return;
   }
-  // Who missed the operator's last word must not undo what others have made of it. The word itself is
-  // kept, also once it seems fulfilled: this leader may be deposed and not know it yet.
+  // Ignore a request older than the current configuration's. Keep `wanted` even when it seems fulfilled: this
+  // leader may have been deposed without knowing.
   if (!wanted || wanted.order < order || same(members, wanted.members)) return;
-  // The flaw of the dissertation's 4.1, found later: two leaders might each change a configuration of
-  // which the other knows nothing. So a leader first commits an entry of its own term.
+  // Fix for the known bug in dissertation 4.1, where two leaders make changes unaware of each other: a leader must
+  // first commit an entry in its own term.
   const ownTerm = termAt(state.log, commitIndex) === state.term;
   if (!ownTerm && bug !== 'membership-before-own-term-commit') return;
   const isNear = (id: ReplicaId): boolean =>
-    members.includes(id) || lead.progress[id]!.match + NEARLY >= commitIndex;
+    members.includes(id) || lead.progress[id]!.match + MAX_LEARNER_LAG >= commitIndex;
   if (!wanted.members.every(isNear)) return;
   if (bug === 'direct-switch') append(state, lead, context, wanted);
   else if (membership === 'joint') {

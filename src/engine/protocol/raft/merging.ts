@@ -1,13 +1,13 @@
 /**
- * The state of a service that has just begun to decide by majority and did not before. Each replica brings
- * the versions that it had, by an entry of the log; nothing is answered until those of a majority are merged
- * and the leader has opened the service. What a straggler brings later is merged, too, unless the log has
- * written the key since: nobody who was answered is contradicted. Of data that merges nothing is left out.
+ * The state machine of a service that has just switched to Raft. Each replica submits its earlier versions as a
+ * log entry. Requests are refused until a majority's versions are merged and the leader opens the service. A late
+ * submission is merged unless the log has since written the key, so no reply is contradicted. CRDTs are always
+ * merged.
  */
 import { compareVersions } from '../../causality/stamp.ts';
-import { NO_HISTORY, join as joinVectors } from '../../causality/version-vector.ts';
-import type { KindOf } from '../../data/record.ts';
-import { allWallets } from '../../data/wallet/record.ts';
+import { NO_HISTORY, joinVectors } from '../../causality/version-vector.ts';
+import type { KindOf } from '../../datatypes/record.ts';
+import { allWallets } from '../../datatypes/wallet/record.ts';
 import { INITIAL } from '../../model.ts';
 import type {
   Content,
@@ -23,20 +23,17 @@ import type {
 } from '../../model.ts';
 import { majority } from './state.ts';
 
-/** A replica brings what it had, or the leader opens the service. `op` is for those who read no more. */
+/** A command that submits a replica's versions or opens the service. Its `op` is a placeholder. */
 export interface MergeRequest extends Request {
   readonly merge: { readonly from: ReplicaId; readonly versions: readonly HeldVersion[] } | 'open';
 }
 
 export interface Merging {
   readonly inner: object;
-  /** Who has brought its versions. */
+  /** The replicas that have submitted their versions. */
   brought: readonly ReplicaId[];
   open: boolean;
-  /**
-   * The version of each key that came by a merge, as long as the log has not written the key. Of data that
-   * merges: what all that came had taken in.
-   */
+  /** By key: the version that came from a merge, until the log overwrites it. For a CRDT, tracks all merged changes. */
   readonly merged: Map<Key, HeldVersion>;
 }
 
@@ -47,17 +44,17 @@ interface Snapshot extends Omit<Merging, 'inner' | 'merged'> {
 
 export const isMerge = (request: Request): request is MergeRequest => 'merge' in request;
 
-/** Last writer wins, as it did where the versions come from. */
+/** Last write wins, as in the protocol that made these versions. */
 const newer = (a: HeldVersion, b: HeldVersion): boolean => compareVersions(a, b) > 0;
 
-/** `machine` for a service whose state is yet to be merged; `deciders`: of whom it takes a majority. */
+/** Wraps `machine` to merge its initial state. Opening needs submissions from a majority of `voters`. */
 export function createMerging<S extends object>(
   machine: StateMachine<S>,
-  deciders: readonly ReplicaId[],
+  voters: readonly ReplicaId[],
   kindOf: KindOf = allWallets,
 ): StateMachine<Merging> {
   const innerOf = ({ inner }: Merging): S => inner as S;
-  const need = majority(deciders);
+  const need = majority(voters);
 
   const valueOf = (state: Merging, key: Key): Value =>
     machine.read(innerOf(state), { f: 'read', key }).seen!;
@@ -90,10 +87,10 @@ export function createMerging<S extends object>(
     state.merged.set(key, version);
   };
 
-  /** Definite: nothing has been done. */
+  /** The reply before the service opens. A definite failure, since nothing was applied. */
   const refusal = ({ brought }: Merging): Reply => {
-    const have = deciders.filter((id) => brought.includes(id)).length;
-    const gathered = { have, of: deciders.length, need };
+    const have = voters.filter((id) => brought.includes(id)).length;
+    const gathered = { have, of: voters.length, need };
     return { outcome: 'failed', why: 'no-leader', answeredBy: [], gathered };
   };
 

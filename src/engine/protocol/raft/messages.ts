@@ -1,4 +1,4 @@
-/** What Raft replicas tell each other, what they keep on disk, and what they say about their acts. */
+/** Raft's messages, journal records, timers and notes. */
 import type {
   ClientId,
   Micros,
@@ -9,41 +9,41 @@ import type {
   VersionId,
   Why,
 } from '../../model.ts';
-import type { Entry } from './log.ts';
+import type { RaftEntry } from './log.ts';
 
-/** Replicated with the machine: the last operation of a client and its reply (§8, dissertation 6.3). */
-export interface Session {
+/** A client's last operation and its reply, replicated for deduplication (§8, dissertation 6.3). */
+export interface RaftSession {
   readonly id: OperationId;
   readonly reply: Reply;
 }
 
-/** Who decides: a majority of every group. Two groups are on their way from one to the other (§6). */
+/** The voters. A decision needs a majority of every group; joint consensus has two (§6). */
 export interface Configuration {
-  /** Log index of the entry that says so. */
+  /** Log index of the configuration entry. */
   readonly index: number;
   readonly groups: readonly (readonly ReplicaId[])[];
-  /** Of the operator's word that it follows; 0 at first. */
+  /** Sequence number of the operator's request behind this configuration; initially 0. */
   readonly order: number;
 }
 
-/** What an operator wants. */
-export interface Wish {
+/** An operator's request to change the voting members. */
+export interface MembershipRequest {
   readonly members: readonly ReplicaId[];
   readonly order: number;
 }
 
-/** What stands for all entries up to `index` (§7, dissertation 5): the state that they led to. */
+/** The state after applying all entries up to `index` (§7, dissertation 5). */
 export interface Snapshot {
   readonly index: number;
-  /** The entry at `index`: the next one must follow on it. */
-  readonly last: Entry;
+  /** The entry at `index`, needed for the consistency check of the next append. */
+  readonly last: RaftEntry;
   readonly configuration: Configuration;
-  /** As the state machine wrote it. */
+  /** The result of the state machine's `snapshot`. */
   readonly machine: unknown;
-  readonly sessions: readonly (readonly [ClientId, Session])[];
+  readonly sessions: readonly (readonly [ClientId, RaftSession])[];
 }
 
-/** `serves` is the client operation that made a message necessary (0: none); no rule reads it. */
+/** A Raft message. `serves` is the client operation that caused it (0 if none); Raft's logic ignores it. */
 export type RaftMessage =
   | {
       readonly kind: 'request-vote';
@@ -54,17 +54,17 @@ export type RaftMessage =
   | { readonly kind: 'request-vote-reply'; readonly term: number; readonly granted: boolean }
   | {
       readonly kind: 'pre-vote';
-      /** The term the sender would start; nobody adopts it. */
+      /** The term that the sender would start. Receivers do not adopt it. */
       readonly term: number;
       readonly lastLogIndex: number;
       readonly lastLogTerm: number;
-      /** Above 0 when a replica only asks round on behalf of a client: which asking it is. */
+      /** 0 for a real pre-vote. Otherwise numbers a reachability probe sent on behalf of a client. */
       readonly round: number;
       readonly serves: OperationId;
     }
   | {
       readonly kind: 'pre-vote-reply';
-      /** Granted: the term asked for. Refused: the voter's own term. */
+      /** If granted, the requested term. If refused, the voter's own term. */
       readonly term: number;
       readonly granted: boolean;
       readonly round: number;
@@ -75,9 +75,9 @@ export type RaftMessage =
       readonly term: number;
       readonly prevLogIndex: number;
       readonly prevLogTerm: number;
-      readonly entries: readonly Entry[];
+      readonly entries: readonly RaftEntry[];
       readonly leaderCommit: number;
-      /** The leader's heartbeat round (its clock when the round began). */
+      /** The leader's heartbeat round, identified by its clock time at the start of the round. */
       readonly round: number;
       readonly serves: OperationId;
     }
@@ -85,55 +85,55 @@ export type RaftMessage =
       readonly kind: 'append-entries-reply';
       readonly term: number;
       readonly round: number;
-      /** Success: the logs agree up to here. Refusal: the prevLogIndex that was refused. */
+      /** On success, the index up to which the logs match. On rejection, the rejected prevLogIndex. */
       readonly index: number;
       readonly refused: null | {
-        /** Term of the conflicting entry, -1 when the log is too short. */
+        /** Term of the conflicting entry; -1 if the log is too short. */
         readonly conflictTerm: number;
-        /** First index of that term, or one past the end of the log. */
+        /** First index of the conflicting term, or one past the end of the log. */
         readonly conflictIndex: number;
       };
-      /** Whether it answers a message with entries (an answer) or a heartbeat (a beat). */
+      /** True if the request had entries. Makes the message class `answer` instead of `beat`. */
       readonly copied: boolean;
       readonly serves: OperationId;
     }
   | {
-      /** To a follower that lacks entries which the leader has dropped. Answered like entries. */
+      /** Sent to a follower that needs compacted entries. The reply is an `append-entries-reply`. */
       readonly kind: 'install-snapshot';
       readonly term: number;
       readonly round: number;
       readonly snapshot: Snapshot;
-      /** What the keys hold, by the versions' ids. */
+      /** Ids of the versions in the snapshot. */
       readonly ids: readonly VersionId[];
       readonly serves: OperationId;
     }
   | { readonly kind: 'forward'; readonly request: Request }
   | { readonly kind: 'forward-reply'; readonly id: OperationId; readonly reply: Reply }
-  /** To a follower that answers reads itself: the leader led, and `index` was committed. */
+  /** The leader's confirmed read index, sent to a follower that serves the read itself. */
   | { readonly kind: 'read-index'; readonly id: OperationId; readonly index: number }
-  /** Definite: the receiver of a forward is no leader and has done nothing with it. */
+  /** A forwarded request reached a non-leader, which definitely did nothing with it. */
   | { readonly kind: 'not-leader'; readonly id: OperationId };
 
-/** The journal (§5.1: currentTerm, votedFor and log[] are on disk before any answer leaves). */
+/** A journal record. §5.1: currentTerm, votedFor and the log are on disk before any reply is sent. */
 export type RaftRecord =
   | { readonly kind: 'vote'; readonly term: number; readonly votedFor: ReplicaId | null }
-  | { readonly kind: 'entries'; readonly from: number; readonly entries: readonly Entry[] }
+  | { readonly kind: 'entries'; readonly from: number; readonly entries: readonly RaftEntry[] }
   | { readonly kind: 'truncated'; readonly from: number }
   | {
-      /** All that is on the disk from now on: what was written before it is dropped. */
+      /** The replica's whole persistent state. All earlier records are dropped. */
       readonly kind: 'snapshot';
       readonly term: number;
       readonly votedFor: ReplicaId | null;
       readonly snapshot: Snapshot;
-      /** The log that is kept, from index `first` on, which `snapshot.index` is not below. */
+      /** Index of the first retained entry; at most `snapshot.index`. */
       readonly first: number;
-      readonly entries: readonly Entry[];
+      readonly entries: readonly RaftEntry[];
     };
 
 /**
- * `election` runs out on a follower that hears no leader, and on a leader that hears no majority.
- * `gather` ends the wait of requests that found no leader. `call`: another service has to be asked again.
- * `request`: a queued request has waited for `requestTimeout`.
+ * `election`: a follower heard from no leader, or a leader from no majority. `gather`: ends the wait of requests
+ * that found no leader. `call`: an outbound call is due for a retry. `request`: a queued request reached
+ * `requestTimeout`.
  */
 export type RaftTimer = 'election' | 'heartbeat' | 'gather' | 'call' | 'batch' | 'request';
 
@@ -144,7 +144,7 @@ export type RaftNote =
       readonly kind: 'became-leader';
       readonly term: number;
       readonly votes: number;
-      /** How many may vote, where not all do. */
+      /** Number of voters, if some replicas are non-voters. */
       readonly of?: number;
     }
   | {
@@ -161,7 +161,7 @@ export type RaftNote =
       readonly why: 'old-term' | 'already-voted' | 'log-behind' | 'hears-leader';
     }
   | { readonly kind: 'appended'; readonly index: number; readonly id: OperationId }
-  /** A configuration was appended: these decide, while `joint` together with those who did. */
+  /** A configuration was appended. If `joint`, `members` vote together with the previous members. */
   | {
       readonly kind: 'changed-members';
       readonly index: number;
@@ -175,16 +175,16 @@ export type RaftNote =
       readonly index: number;
     }
   | { readonly kind: 'truncated'; readonly from: number; readonly to: number }
-  /** The log up to `index` is dropped: a snapshot stands for it. */
+  /** The log up to `index` was replaced by a snapshot. */
   | { readonly kind: 'compacted'; readonly index: number }
   | { readonly kind: 'sent-snapshot'; readonly to: ReplicaId; readonly index: number }
   | { readonly kind: 'installed-snapshot'; readonly index: number }
   | { readonly kind: 'read-index'; readonly id: OperationId; readonly index: number }
-  /** Answered without asking round: the leader's lease runs. */
+  /** The leader served a read under its lease, without a heartbeat round. */
   | { readonly kind: 'leased-read'; readonly id: OperationId; readonly index: number }
-  /** Answered by a follower from its own copy. */
+  /** A follower served a read from its own state. */
   | { readonly kind: 'follower-read'; readonly id: OperationId; readonly index: number }
-  /** Answered from what this replica has applied, without asking anybody: it may be stale. */
+  /** A replica served a read from local state without coordination, so it may be stale. */
   | { readonly kind: 'local-read'; readonly id: OperationId; readonly index: number }
   | { readonly kind: 'forwarded'; readonly id: OperationId; readonly to: ReplicaId }
   | {
@@ -196,7 +196,7 @@ export type RaftNote =
   | { readonly kind: 'refused'; readonly id: OperationId; readonly why: Why }
   | { readonly kind: 'duplicate-answered'; readonly id: OperationId };
 
-/** `id`: the wish that a call serves; `callee`: the service that is asked. */
+/** Fields of a note about a call. `id` is the client operation; `callee` is the called service. */
 interface AboutCall {
   readonly id: OperationId;
   readonly call: OperationId;
@@ -204,7 +204,7 @@ interface AboutCall {
   readonly act: string;
 }
 
-/** What a leader says that calls other services. */
+/** The notes of a leader that calls other services. */
 export type CallNote =
   | (AboutCall & { readonly kind: 'called'; readonly again: boolean })
   | (AboutCall & { readonly kind: 'call-returned'; readonly answer: 'yes' | 'no' | 'silent' })
@@ -220,7 +220,7 @@ export const CALL_NOTES = [
   'breaker',
 ] as const satisfies readonly CallNote['kind'][];
 
-/** Every note, for the test that each has been seen in a golden trace. */
+/** All note kinds. A test checks that each occurs in a golden trace. */
 export const RAFT_NOTES = [
   'became-pre-candidate',
   'became-candidate',
@@ -247,5 +247,5 @@ export const RAFT_NOTES = [
   'duplicate-answered',
 ] as const satisfies readonly RaftNote['kind'][];
 
-/** How the leader's clock names its rounds. */
+/** A heartbeat round's id: the leader's clock time when the round began. */
 export type Round = Micros;

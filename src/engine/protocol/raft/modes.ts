@@ -1,6 +1,6 @@
-import type { Rule } from '../record.ts';
+import type { ModePreset } from '../record.ts';
 
-/** A majority decides, whatever levels say. */
+/** Raft's mode preset. It always uses a majority and ignores the levels. */
 export const RAFT_MODES = {
   cp: {
     protocol: 'raft',
@@ -11,4 +11,4 @@ export const RAFT_MODES = {
     quorum: 'strict',
     readRepair: 'async',
   },
-} as const satisfies Record<string, Rule>;
+} as const satisfies Record<string, ModePreset>;

@@ -1,41 +1,47 @@
-/** Raft as far as it takes to run it from beginning to end: all that a page has of protocols at first. */
+/** The minimum needed to run Raft. This is the only protocol code in the page's initial bundle. */
 import { replicasOn } from '../record.ts';
-import type { Ground, RunningRecord } from '../record.ts';
+import type { ProtocolSetup, RunningRecord } from '../record.ts';
 import { createRegisters, writerOf } from '../state-machine/register.ts';
-import { raftInside } from './inside.ts';
+import { inspectRaft } from './inspect.ts';
 import { createRaft } from './raft.ts';
 import { DRIFT_BOUND, raftConfig } from './settings.ts';
 import type { RaftConfig } from './settings.ts';
 import type { Extension } from './state.ts';
-import type { RaftWritten } from './written.ts';
+import type { RaftScenarioSettings } from './settings-schema.ts';
 
-/** What every replica of this service runs with, its past apart. */
-export function configUnder({ hosts, settings }: Pick<Ground, 'hosts' | 'settings'>): RaftConfig {
-  const { members, ...own } = settings as RaftWritten;
+/** The configuration shared by a service's replicas, without per-replica initial state. */
+export function resolveRaftConfig({
+  hosts,
+  settings,
+}: Pick<ProtocolSetup, 'hosts' | 'settings'>): RaftConfig {
+  const { members, ...own } = settings as RaftScenarioSettings;
   const voters = members && { voters: replicasOn(hosts, members) };
   return raftConfig([...hosts.keys()], { ...own, ...voters });
 }
 
-/** Without pasts of their own all replicas run with the same. */
-const alike = (ground: Ground): readonly RaftConfig[] => {
-  const config = configUnder(ground);
-  return ground.hosts.map(() => config);
+/** Gives every replica the same configuration. */
+const identicalConfigs = (setup: ProtocolSetup): readonly RaftConfig[] => {
+  const config = resolveRaftConfig(setup);
+  return setup.hosts.map(() => config);
 };
 
-/** Without the extension no log is shortened and no member changes. */
-export const runningRaft = (extension: Extension | null, configsUnder = alike): RunningRecord => ({
+/** The runtime part of Raft's protocol record. Without `extension`, there are no snapshots or membership changes. */
+export const runningRaft = (
+  extension: Extension | null,
+  replicaConfigs = identicalConfigs,
+): RunningRecord => ({
   name: 'raft',
-  build: (ground) => ({
+  build: (setup) => ({
     protocol: createRaft(
-      createRegisters(ground.initial, ground.kindOf, writerOf(ground.hosts.length, 0)),
+      createRegisters(setup.initial, setup.kindOf, writerOf(setup.hosts.length, 0)),
       extension,
     ),
-    configs: configsUnder(ground),
+    configs: replicaConfigs(setup),
     syncInterval: 0,
   }),
-  // Composition makes each replica of the protocol by its own record.
-  inside: (state) => raftInside(state as Parameters<typeof raftInside>[0]),
+  // The cast is safe: this record is only given replicas that it built.
+  inside: (state) => inspectRaft(state as Parameters<typeof inspectRaft>[0]),
   keepers: ({ hosts }) => [...hosts.keys()],
-  deciders: (ground) => configUnder(ground).voters,
-  driftBound: ({ settings }) => (settings as RaftWritten).driftBound ?? DRIFT_BOUND,
+  deciders: (setup) => resolveRaftConfig(setup).voters,
+  driftBound: ({ settings }) => (settings as RaftScenarioSettings).driftBound ?? DRIFT_BOUND,
 });

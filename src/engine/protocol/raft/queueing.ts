@@ -1,7 +1,7 @@
 /**
- * Raft whose requests wait for a leader, as in etcd. What plain Raft refuses for want of a leader is queued, and
- * tried again under the next one. A write that may be in a log already is not sent again: its client hears nothing
- * until the time is up. A request leaves the queue when its client gives up, as a closed connection cancels it.
+ * Wraps Raft so that requests wait for a leader, as in etcd. A request refused for lack of a leader is queued and
+ * retried under the next one. A write that may already be logged is not resent, and its client waits until the
+ * timeout. A request leaves the queue when its client gives up.
  */
 import type {
   ClientId,
@@ -13,13 +13,13 @@ import type {
   Reply,
   Request,
 } from '../../model.ts';
-import { passing } from '../passing.ts';
+import { delegateOut } from '../delegate-out.ts';
 import type { RaftState, RaftTypes } from './state.ts';
 
 interface Open {
   readonly request: Request;
   readonly until: Micros;
-  /** What plain Raft answered, and who led then as far as this replica knew; absent: it is being served. */
+  /** Raft's refusal, with the term and leader known at the time. Absent while the request is being served. */
   readonly queued?: {
     readonly reply: Reply;
     readonly term: number;
@@ -28,7 +28,7 @@ interface Open {
 }
 
 interface QueueingState extends RaftState {
-  /** Requests of this replica's own clients that have no answer yet. */
+  /** Unanswered requests from this replica's own clients. */
   readonly open: Map<OperationId, Open>;
 }
 
@@ -39,11 +39,11 @@ function armTimer({ open }: QueueingState, now: Micros, out: Out<RaftTypes>): vo
   if (next < Infinity) out.setTimer('request', wait, wait);
 }
 
-/** Raft's effects, except that an answer for want of a leader queues its request while there is time. */
+/** Wraps `out` so that a refusal for lack of a leader queues the request until its deadline. */
 function queueing(state: QueueingState, now: Micros, out: Out<RaftTypes>): Out<RaftTypes> {
   const hasTime = (id: OperationId): boolean => now < (state.open.get(id)?.until ?? now);
   return {
-    ...passing(out),
+    ...delegateOut(out),
     note: (note) => {
       if (note.kind !== 'refused' || !hasTime(note.id)) out.note(note);
     },
@@ -71,12 +71,12 @@ function expire(state: QueueingState, now: Micros, out: Out<RaftTypes>): void {
   armTimer(state, now, out);
 }
 
-/** The queued requests that have had no effect, once another leader is known than the one they failed under. */
+/** Returns the queued requests that definitely failed, once the leader or term has changed. */
 function dequeue({ open, term, leader }: QueueingState, now: Micros): Request[] {
   const requests: Request[] = [];
   if (leader === null) return requests;
   for (const [id, { request, until, queued }] of open) {
-    // Its answer was lost, or will pass straight through.
+    // Drop expired entries: their reply was lost, or will be passed on without queueing.
     if (!queued && until <= now) open.delete(id);
     if (queued?.reply.outcome !== 'failed' || until <= now) continue;
     if (queued.term === term && queued.leader === leader) continue;
@@ -86,7 +86,7 @@ function dequeue({ open, term, leader }: QueueingState, now: Micros): Request[] 
   return requests;
 }
 
-/** `deadlineOf`: how long a client waits for an answer. */
+/** Wraps `raft` with a request queue. `deadlineOf` gives how long a client waits for a reply. */
 export function createQueueingRaft(
   raft: Protocol<RaftTypes>,
   deadlineOf: (client: ClientId) => Micros,
@@ -108,7 +108,7 @@ export function createQueueingRaft(
       if (input.kind === 'invoke') {
         const { request } = input;
         const wait = Math.min(config.requestTimeout, deadlineOf(request.client));
-        // An attempt that is sent again has no more time than the first.
+        // A retry keeps the first attempt's deadline.
         const until = state.open.get(request.id)?.until ?? steady + wait;
         state.open.set(request.id, { request, until });
       }

@@ -1,8 +1,7 @@
 /**
- * Raft: "In Search of an Understandable Consensus Algorithm" (Ongaro & Ousterhout 2014, cited as §)
- * with PreVote, CheckQuorum, ReadIndex and client sessions from Ongaro's dissertation (2014). Pure:
- * a step sees its state and one input, and records effects. Log compaction (§7), changes of membership
- * (§6) and reads from followers are in an extension.
+ * Raft ("In Search of an Understandable Consensus Algorithm", Ongaro & Ousterhout 2014, cited as §) as a pure
+ * state machine, with PreVote, CheckQuorum, ReadIndex and client sessions from Ongaro's dissertation (2014). Log
+ * compaction (§7), membership changes (§6) and follower reads are in extension.ts.
  */
 import type { Input, Protocol, ReplicaFacts, ReplicaId, StateMachine } from '../../model.ts';
 import { onAppendEntries, onAppendEntriesReply, onSynced } from './append-entries.ts';
@@ -20,7 +19,7 @@ import { admit, onForward, onForwardReply, onGatherTimeout, onNotLeader } from '
 import { resetElectionTimer, resumeElectionTimer } from './roles.ts';
 import type { RaftConfig } from './settings.ts';
 import { FOLLOWER, cloneState } from './state.ts';
-import type { Context, Extension, RaftState, RaftTypes } from './state.ts';
+import type { RaftContext, Extension, RaftState, RaftTypes } from './state.ts';
 import {
   bytes,
   carries,
@@ -34,7 +33,7 @@ import {
 
 function onDeliver(
   state: RaftState,
-  context: Context,
+  context: RaftContext,
   from: ReplicaId,
   message: RaftMessage,
 ): void {
@@ -63,18 +62,18 @@ function onDeliver(
   }
 }
 
-function onStarted(state: RaftState, context: Context): void {
+function onStarted(state: RaftState, context: RaftContext): void {
   if (state.fresh) {
     context.out.persist({ kind: 'entries', from: 0, entries: state.log.entries.slice() });
     if (context.config.past) return resumeElectionTimer(context, context.config.past.elapsed);
   } else {
-    // It may have acknowledged a leader just before it crashed.
+    // Assume that this replica acknowledged a leader just before it crashed.
     state.heardAt = context.now;
   }
   resetElectionTimer(context);
 }
 
-function onInput(state: RaftState, input: Input<RaftTypes>, context: Context): void {
+function onInput(state: RaftState, input: Input<RaftTypes>, context: RaftContext): void {
   switch (input.kind) {
     case 'started':
       return onStarted(state, context);
@@ -89,7 +88,7 @@ function onInput(state: RaftState, input: Input<RaftTypes>, context: Context): v
     case 'synced':
       return onSynced(state, context, input.record);
     case 'returned':
-      // Only who calls others is answered (calling.ts).
+      // Call results are handled by the wrapper in calling.ts.
       return;
     case 'timeout':
       if (input.timer === 'election') onElectionTimeout(state, context);
@@ -98,7 +97,7 @@ function onInput(state: RaftState, input: Input<RaftTypes>, context: Context): v
   }
 }
 
-/** Rebuilds what the journal kept: term, vote, snapshot and log. All else starts anew (Figure 2). */
+/** Restores term, vote, snapshot and log from the journal. All other state is volatile (Figure 2). */
 function boot(
   self: ReplicaId,
   config: RaftConfig,
@@ -172,12 +171,12 @@ function facts(state: RaftState): ReplicaFacts {
   };
 }
 
-/** Raft replicating `machine`; without the extension no log is shortened and no member changes. */
+/** Creates Raft over a state machine. Without `extension`, there are no snapshots or membership changes. */
 export function createRaft<S extends object>(
   replicated: StateMachine<S>,
   extension: Extension | null = null,
 ): Protocol<RaftTypes> {
-  // Raft only ever hands a machine the states that this machine made.
+  // The cast is safe: Raft only passes the machine states that the machine created.
   const machine = replicated as unknown as StateMachine;
   return {
     name: 'raft',

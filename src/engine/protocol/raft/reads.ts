@@ -1,23 +1,23 @@
 /**
- * Linearizable reads without writing to the log: ReadIndex (dissertation 6.4). (1) The leader has
- * committed an entry of its own term, (2) readIndex = commitIndex, (3) a heartbeat round that began
- * afterwards is acknowledged by a majority, (4) the state machine has applied readIndex. Under a lease
- * (6.4.1) the last such round serves for (3) while nobody can have been elected since it began.
+ * Linearizable reads without log writes, using ReadIndex (dissertation 6.4). (1) The leader has committed an entry
+ * in its term. (2) readIndex = commitIndex. (3) A majority acknowledges a later heartbeat round. (4) The state
+ * machine has applied readIndex. Under a lease (6.4.1), the last confirmed round satisfies (3) as long as no other
+ * leader can have been elected.
  */
 import type { ReplicaId, Request } from '../../model.ts';
 import { termAt } from './log.ts';
 import { confirmRounds, startRound } from './replicate.ts';
 import { answer, ownReply } from './roles.ts';
-import type { Context, Leadership, PendingRead, RaftState } from './state.ts';
+import type { RaftContext, LeaderState, PendingRead, RaftState } from './state.ts';
 
 function answerRead(
   state: RaftState,
-  context: Context,
+  context: RaftContext,
   origin: ReplicaId,
   { id, op }: Request,
 ): void {
   if (context.config.reads === 'follower' && origin !== state.self) {
-    // The follower answers from its own copy, once it has applied as much (follower-reads.ts).
+    // The follower serves the read itself once it has applied this index (follower-reads.ts).
     context.out.send(origin, { kind: 'read-index', id, index: state.lastApplied });
     return;
   }
@@ -25,11 +25,11 @@ function answerRead(
   answer(state, context, origin, id, ownReply(state, reply));
 }
 
-/** A read reaches the leader. */
+/** Starts a read on the leader. */
 export function beginRead(
   state: RaftState,
-  lead: Leadership,
-  context: Context,
+  lead: LeaderState,
+  context: RaftContext,
   request: Request,
   origin: ReplicaId,
 ): void {
@@ -41,14 +41,14 @@ export function beginRead(
   advanceReads(state, lead, context);
 }
 
-/** Gives waiting reads their index once there can be one, and answers those that are proved. */
-export function advanceReads(state: RaftState, lead: Leadership, context: Context): void {
+/** Assigns read indices to waiting reads when possible, and serves the confirmed ones. */
+export function advanceReads(state: RaftState, lead: LeaderState, context: RaftContext): void {
   if (lead.reads.length === 0) return;
   // Until its no-op commits a new leader does not know which entries are committed.
   const knowsCommitted =
     termAt(state.log, state.commitIndex) === state.term ||
     context.config.bug === 'read-index-before-noop';
-  // Those without an index are the latest.
+  // Reads without an index are at the end of the list, so check only the last.
   if (knowsCommitted && lead.reads[lead.reads.length - 1]!.readIndex < 0)
     giveIndex(state, lead, context);
   for (const read of lead.reads) {
@@ -56,7 +56,7 @@ export function advanceReads(state: RaftState, lead: Leadership, context: Contex
   }
 }
 
-function answerProved(state: RaftState, lead: Leadership, context: Context): void {
+function answerProved(state: RaftState, lead: LeaderState, context: RaftContext): void {
   lead.reads = lead.reads.filter((read) => {
     if (!isProved(state, lead, read)) return true;
     answerRead(state, context, read.origin, read.request);
@@ -64,10 +64,13 @@ function answerProved(state: RaftState, lead: Leadership, context: Context): voi
   });
 }
 
-const isProved = (state: RaftState, lead: Leadership, { readIndex, round }: PendingRead): boolean =>
-  readIndex >= 0 && round <= lead.confirmed && readIndex <= state.lastApplied;
+const isProved = (
+  state: RaftState,
+  lead: LeaderState,
+  { readIndex, round }: PendingRead,
+): boolean => readIndex >= 0 && round <= lead.confirmed && readIndex <= state.lastApplied;
 
-function giveIndex(state: RaftState, lead: Leadership, context: Context): void {
+function giveIndex(state: RaftState, lead: LeaderState, context: RaftContext): void {
   const { config, now, out } = context;
   const { reads } = lead;
   const first = reads.findLastIndex(({ readIndex }) => readIndex >= 0) + 1;

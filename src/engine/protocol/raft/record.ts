@@ -1,56 +1,56 @@
-/** Raft: a majority keeps one log. */
+/** Raft's `ProtocolRecord`: its settings, how replicas are built, and how it switches mode. */
 import { INITIAL } from '../../model.ts';
-import type { KindOf } from '../../data/record.ts';
+import type { KindOf } from '../../datatypes/record.ts';
 import type { Micros, Protocol } from '../../model.ts';
-import type { Built, Ground, ProtocolRecord } from '../record.ts';
+import type { BuiltProtocol, ProtocolSetup, ProtocolRecord } from '../record.ts';
 import { createRegisters, writerOf } from '../state-machine/register.ts';
-import { createRemembering } from '../state-machine/remembering.ts';
+import { createIdempotentMachine } from '../state-machine/idempotent.ts';
 import { createBatchingRaft } from './batching.ts';
 import { awaitedBy, createCallingRaft } from './calling.ts';
 import { createLimitedRaft } from './capacity.ts';
 import { raftExtension } from './extension.ts';
-import { leaves } from './handover.ts';
+import { exportVersions } from './handover.ts';
 import { createJoiningRaft, isJoining } from './joining.ts';
 import type { JoiningConfig } from './joining.ts';
 import { createMerging } from './merging.ts';
 import { RAFT_MODES } from './modes.ts';
-import { RAFT_ORIGINALS } from './originals.ts';
-import { configsUnder } from './pasts.ts';
-import { configUnder, runningRaft } from './plain.ts';
+import { RAFT_UPSTREAM_DEFAULTS } from './upstream-defaults.ts';
+import { resolveReplicaConfigs } from './initial-state.ts';
+import { resolveRaftConfig, runningRaft } from './plain.ts';
 import { createQueueingRaft } from './queueing.ts';
 import { createRaft } from './raft.ts';
 import type { RaftState, RaftTypes } from './state.ts';
-import { checkRaft, raftWritten } from './written.ts';
-import type { RaftWritten } from './written.ts';
+import { checkRaft, raftSettingsSchema } from './settings-schema.ts';
+import type { RaftScenarioSettings } from './settings-schema.ts';
 
-/** So many elections in a row choose nobody in one of a million cases. */
+/** The chance that this many consecutive elections all fail is one in a million. */
 const ELECTIONS = 8;
 
-const registersUnder = ({ initial, kindOf, hosts }: Ground, since: Micros) =>
+const registersFor = ({ initial, kindOf, hosts }: ProtocolSetup, since: Micros) =>
   createRegisters(initial, kindOf, writerOf(hosts.length, since));
 
-/** Some mistakes are made by a kind of data. */
-function mistaken({ kindOf, settings }: Ground): KindOf {
-  const { bug } = settings as RaftWritten;
+/** Applies the injected bug to data types that define an override for it. */
+function withInjectedBug({ kindOf, settings }: ProtocolSetup): KindOf {
+  const { bug } = settings as RaftScenarioSettings;
   if (bug === undefined) return kindOf;
   return (key) => {
     const kind = kindOf(key);
-    const mistake = kind.told && kind.mistakes?.[bug];
-    return mistake ? { ...kind, ...mistake } : kind;
+    const override = kind.told && kind.mistakes?.[bug];
+    return override ? { ...kind, ...override } : kind;
   };
 }
 
-const plain = runningRaft(raftExtension, configsUnder);
+const plain = runningRaft(raftExtension, resolveReplicaConfigs);
 
-/** Some kinds of data remember by themselves what was done, and some need other services to end. */
-function build(ground: Ground): Built {
-  const { initial } = ground;
-  const kindOf = mistaken(ground);
+/** Builds Raft with the wrappers that its data types need: deduplication, capacity, calls and batching. */
+function build(setup: ProtocolSetup): BuiltProtocol {
+  const { initial } = setup;
+  const kindOf = withInjectedBug(setup);
   const kinds = Object.keys(initial).map(kindOf);
-  const built = plain.build(ground);
+  const built = plain.build(setup);
   if (!kinds.some(({ told }) => told)) return built;
-  const machine = createRemembering(registersUnder({ ...ground, kindOf }, 0), kindOf);
-  const { capacity, limits } = ground.settings as RaftWritten;
+  const machine = createIdempotentMachine(registersFor({ ...setup, kindOf }, 0), kindOf);
+  const { capacity, limits } = setup.settings as RaftScenarioSettings;
   const remembering = createRaft(machine, raftExtension);
   const limited = capacity ? createLimitedRaft(remembering, kindOf, capacity) : remembering;
   const protocol = kinds.some(({ calls, batches }) => calls ?? batches)
@@ -60,62 +60,62 @@ function build(ground: Ground): Built {
   return { ...built, protocol: createBatchingRaft(protocol, Object.keys(initial), kindOf) };
 }
 
-const withQueue = (protocol: Protocol<RaftTypes>, ground: Ground): Protocol<RaftTypes> =>
-  configUnder(ground).requestTimeout > 0
-    ? createQueueingRaft(protocol, ground.deadlineOf)
+const withQueue = (protocol: Protocol<RaftTypes>, setup: ProtocolSetup): Protocol<RaftTypes> =>
+  resolveRaftConfig(setup).requestTimeout > 0
+    ? createQueueingRaft(protocol, setup.deadlineOf)
     : protocol;
 
 export const raft = {
   ...plain,
-  build: (ground) => {
-    const built = build(ground);
-    return { ...built, protocol: withQueue(built.protocol as Protocol<RaftTypes>, ground) };
+  build: (setup) => {
+    const built = build(setup);
+    return { ...built, protocol: withQueue(built.protocol as Protocol<RaftTypes>, setup) };
   },
   awaited: awaitedBy,
   agreesBy: 'log',
   modes: RAFT_MODES,
-  settings: raftWritten,
+  settings: raftSettingsSchema,
   check: checkRaft,
-  originals: RAFT_ORIGINALS,
+  originals: RAFT_UPSTREAM_DEFAULTS,
   corrected: {
-    'like-etcd': (ground) => {
-      const { stickyLeader, diskStallsLeader, requestTimeout } = configUnder(ground);
+    'like-etcd': (setup) => {
+      const { stickyLeader, diskStallsLeader, requestTimeout } = resolveRaftConfig(setup);
       return stickyLeader || diskStallsLeader || requestTimeout > 0;
     },
-    'one-trial': (ground) => configUnder(ground).breaker !== undefined,
+    'one-trial': (setup) => resolveRaftConfig(setup).breaker !== undefined,
   },
-  readsAlone: (ground) => configUnder(ground).reads === 'local',
-  heartbeat: (ground) => configUnder(ground).heartbeat,
-  settles: (ground) => {
-    const { electionTimeoutMax, heartbeat } = configUnder(ground);
+  readsAlone: (setup) => resolveRaftConfig(setup).reads === 'local',
+  heartbeat: (setup) => resolveRaftConfig(setup).heartbeat,
+  settles: (setup) => {
+    const { electionTimeoutMax, heartbeat } = resolveRaftConfig(setup);
     return ELECTIONS * electionTimeoutMax + heartbeat;
   },
-  leave: ({ state }, ground) => {
+  leave: ({ state }, setup) => {
     const since = isJoining(state!) ? state.since : 0;
-    const registers = registersUnder(ground, since);
+    const registers = registersFor(setup, since);
     const machine = isJoining(state!)
-      ? createMerging(registers, configUnder(ground).voters, ground.kindOf)
+      ? createMerging(registers, resolveRaftConfig(setup).voters, setup.kindOf)
       : registers;
-    return leaves(state as RaftState, machine, ground.kindOf);
+    return exportVersions(state as RaftState, machine, setup.kindOf);
   },
-  enter: (ground, at) => {
-    const config = configUnder(ground);
+  enter: (setup, at) => {
+    const config = resolveRaftConfig(setup);
     const joiningRaft = createJoiningRaft(
-      registersUnder(ground, at),
+      registersFor(setup, at),
       config.voters,
       raftExtension,
-      ground.kindOf,
+      setup.kindOf,
     );
-    const protocol = withQueue(joiningRaft, ground);
+    const protocol = withQueue(joiningRaft, setup);
     return {
       again: null,
       from: (_, versions) => {
         const brings = versions.filter(
-          ({ key, value }) => value.id !== INITIAL || ground.kindOf(key).move,
+          ({ key, value }) => value.id !== INITIAL || setup.kindOf(key).move,
         );
         const joining: JoiningConfig = { ...config, brings, since: at };
         return { protocol, config: joining, syncInterval: 0, journal: [] };
       },
     };
   },
-} satisfies ProtocolRecord<RaftWritten>;
+} satisfies ProtocolRecord<RaftScenarioSettings>;

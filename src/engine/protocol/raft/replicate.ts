@@ -1,32 +1,32 @@
-/** The leader's side of §5.3: sending entries and heartbeats, committing, applying. */
+/** The leader's side of log replication (§5.3): sending entries and heartbeats, committing and applying. */
 import type { OperationId, ReplicaId, Reply, Request } from '../../model.ts';
 import { appendEntry, entriesFrom, entryAt, lastIndex, termAt } from './log.ts';
-import type { Entry } from './log.ts';
+import type { RaftEntry } from './log.ts';
 import { answer, ownReply } from './roles.ts';
 import { majority } from './state.ts';
-import type { Context, Leadership, Progress, RaftState } from './state.ts';
+import type { RaftContext, LeaderState, ReplicationProgress, RaftState } from './state.ts';
 
-/** Entries in one message at most; the rest follows the acknowledgement. */
+/** Maximum entries per message. The rest follow after the acknowledgement. */
 const BATCH = 64;
 
-/** The first client operation among entries, or 0. */
-export function firstOperation(entries: readonly Entry[]): OperationId {
+/** The id of the first client operation among `entries`, or 0. */
+export function firstOperation(entries: readonly RaftEntry[]): OperationId {
   for (const entry of entries) if (entry.kind === 'command') return entry.request.id;
   return 0;
 }
 
 /**
- * etcd sends and syncs in one loop, so a leader falls silent during a slow sync, and is replaced if that lasts.
- * Simplified: a sync that is shorter than a heartbeat holds nothing up.
+ * True if a slow fsync silences the leader, as in etcd, which sends and syncs in one loop. Simplification: a sync
+ * shorter than a heartbeat delays nothing.
  */
-const isStalled = ({ syncingSince }: Leadership, { config, now }: Context): boolean =>
+const isStalled = ({ syncingSince }: LeaderState, { config, now }: RaftContext): boolean =>
   config.diskStallsLeader && syncingSince !== null && now - syncingSince > config.heartbeat;
 
-/** Sends a follower what it lacks, or a heartbeat when it lacks nothing. */
+/** Sends a follower its missing entries, or a heartbeat if it has them all. */
 export function sendAppend(
   state: RaftState,
-  lead: Leadership,
-  context: Context,
+  lead: LeaderState,
+  context: RaftContext,
   to: ReplicaId,
   serves: OperationId = 0,
 ): void {
@@ -53,13 +53,13 @@ export function sendAppend(
 }
 
 /**
- * Starts a heartbeat round: a majority of acknowledgements proves that this replica still led when
- * the round began. A round is named by the leader's clock, made unique, so its name is also its age.
+ * Starts a heartbeat round. A majority's acknowledgements prove that this replica was still leader when the round
+ * began. The round's id is the leader's clock time, made unique, so it also gives the round's age.
  */
 export function startRound(
   state: RaftState,
-  lead: Leadership,
-  context: Context,
+  lead: LeaderState,
+  context: RaftContext,
   serves?: OperationId,
 ): void {
   lead.round = Math.max(lead.round + 1, context.now);
@@ -69,11 +69,11 @@ export function startRound(
   }
 }
 
-/** Sends new entries to the followers that keep up, without waiting for earlier acknowledgements. */
+/** Pipelines new entries to the followers that are not being probed. */
 export function replicate(
   state: RaftState,
-  lead: Leadership,
-  context: Context,
+  lead: LeaderState,
+  context: RaftContext,
   serves?: OperationId,
 ): void {
   for (const to of state.members) {
@@ -83,14 +83,14 @@ export function replicate(
 }
 
 /**
- * Appends to the leader's own log. Followers get the entry while its disk still writes it (dissertation
- * 10.2.1), so that an answer takes one disk's time and not two; its own copy counts once it is synced.
+ * Appends to the leader's log. Followers get the entry while the leader's disk is still writing it (dissertation
+ * 10.2.1), saving one disk latency. The leader's own entry counts once it is synced.
  */
 export function appendToLog(
   state: RaftState,
-  lead: Leadership,
-  { config, now, out }: Context,
-  entry: Entry,
+  lead: LeaderState,
+  { config, now, out }: RaftContext,
+  entry: RaftEntry,
 ): void {
   appendEntry(state.log, entry);
   const index = lastIndex(state.log);
@@ -107,15 +107,15 @@ export function appendToLog(
   }
 }
 
-const matchOf = (progress: Progress): number => progress.match;
-const ackedOf = (progress: Progress): number => progress.acked;
+const matchOf = (progress: ReplicationProgress): number => progress.match;
+const ackedOf = (progress: ReplicationProgress): number => progress.acked;
 
-/** The greatest value that a majority has reached, of every group that decides; no less than `known`. */
+/** The highest value reached by a majority of every voter group; at least `known`. */
 function reachedByMajority(
   state: RaftState,
-  lead: Leadership,
-  context: Context,
-  valueOf: (progress: Progress) => number,
+  lead: LeaderState,
+  context: RaftContext,
+  valueOf: (progress: ReplicationProgress) => number,
   known: number,
 ): number {
   const { groups } = state.configuration;
@@ -127,9 +127,9 @@ function reachedByMajority(
 
 function reachedIn(
   group: readonly ReplicaId[],
-  lead: Leadership,
-  { config, now }: Context,
-  valueOf: (progress: Progress) => number,
+  lead: LeaderState,
+  { config, now }: RaftContext,
+  valueOf: (progress: ReplicationProgress) => number,
   known: number,
 ): number {
   let need = majority(group);
@@ -137,7 +137,7 @@ function reachedIn(
     const reachable = countFrom(now - config.electionTimeoutMax, group, lead, ackedOf);
     need = Math.floor(reachable / 2) + 1;
   }
-  // Of most answers nothing follows.
+  // Fast path: most replies do not advance the majority.
   if (countFrom(known + 1, group, lead, valueOf) < need) return known;
   let best = known;
   for (const id of group) {
@@ -148,39 +148,39 @@ function reachedIn(
 }
 
 /**
- * How many of a group have reached a value. A leader that is being removed works for the others and does
+ * Counts the members of `group` that have reached `value`. A leader being removed is not in the group, so it does
  * not count (dissertation 4.2.2).
  */
 function countFrom(
   value: number,
   group: readonly ReplicaId[],
-  lead: Leadership,
-  valueOf: (progress: Progress) => number,
+  lead: LeaderState,
+  valueOf: (progress: ReplicationProgress) => number,
 ): number {
   let count = 0;
   for (const id of group) if (valueOf(lead.progress[id]!) >= value) count++;
   return count;
 }
 
-/** Notes the newest round that a majority has acknowledged, and so when leadership was last proved. */
-export function confirmRounds(state: RaftState, lead: Leadership, context: Context): void {
+/** Records the newest round acknowledged by a majority, and restarts the CheckQuorum timer. */
+export function confirmRounds(state: RaftState, lead: LeaderState, context: RaftContext): void {
   const { config, now, out } = context;
   const round = reachedByMajority(state, lead, context, ackedOf, lead.confirmed);
   if (round <= lead.confirmed) return;
   lead.confirmed = round;
   if (!config.checkQuorum) return;
-  // Counted from when the round *began*: a cut after that cannot keep the leader in office longer.
+  // Count from the start of the round, so that a later partition cannot extend the leadership.
   const limit = config.electionTimeoutMax;
-  // A clock set back meanwhile must not keep it in office for as long as it was set back.
+  // Cap the wait, so that a clock that was set back cannot prolong the leadership.
   const left = Math.min(2 * limit, Math.max(1, round + limit - now));
   out.setTimer('election', left, left);
 }
 
-/** Commits what a majority holds. */
-export function advanceCommit(state: RaftState, lead: Leadership, context: Context): void {
+/** Advances the commit index to the highest entry stored by a majority. */
+export function advanceCommit(state: RaftState, lead: LeaderState, context: RaftContext): void {
   const index = reachedByMajority(state, lead, context, matchOf, state.commitIndex);
   if (index <= state.commitIndex) return;
-  // §5.4.2: only entries of the current term commit by counting; older ones commit with them.
+  // §5.4.2: only current-term entries commit by counting replicas; older ones commit with them.
   if (
     termAt(state.log, index) !== state.term &&
     context.config.bug !== 'commit-old-term-by-counting'
@@ -193,12 +193,12 @@ export function advanceCommit(state: RaftState, lead: Leadership, context: Conte
 }
 
 /**
- * What a client's session says to an operation it already knows: the same reply again. An older
- * operation's reply is forgotten, and whether it was ever applied with it.
+ * Returns the session's stored reply for a duplicate request, or null for a new one. A request older than the
+ * session's latest gets `unknown`, since its outcome is forgotten.
  */
 export function knownReply(
   state: RaftState,
-  { config, machine, out }: Context,
+  { config, machine, out }: RaftContext,
   request: Request,
 ): Reply | null {
   const session = state.sessions.get(request.client);
@@ -214,8 +214,8 @@ export function knownReply(
   return { outcome: 'unknown', why: 'timed-out', answeredBy: [] };
 }
 
-/** Applies committed entries in log order, and answers those who wait for them (§5.3). */
-export function applyCommitted(state: RaftState, context: Context): void {
+/** Applies committed entries in log order and replies to the waiting clients (§5.3). */
+export function applyCommitted(state: RaftState, context: RaftContext): void {
   while (state.lastApplied < state.commitIndex) {
     const index = ++state.lastApplied;
     const entry = entryAt(state.log, index);

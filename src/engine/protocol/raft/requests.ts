@@ -1,6 +1,6 @@
 /**
- * Client requests (§8): a leader serves them, a follower passes them to the leader it knows and
- * relays the answer, and a replica that knows no leader asks round before it refuses.
+ * Client requests (§8). A leader serves them. A follower forwards them to its leader and relays the reply. A
+ * replica without a leader probes its peers before refusing.
  */
 import type { OperationId, ReplicaId, Reply, Request } from '../../model.ts';
 import { lastIndex, termAt } from './log.ts';
@@ -8,10 +8,10 @@ import { beginRead } from './reads.ts';
 import { advanceCommit, appendToLog, knownReply, replicate } from './replicate.ts';
 import { abandonForwarded, answer, loseLeader, ownReply } from './roles.ts';
 import { gathered } from './state.ts';
-import type { Context, Leadership, RaftState } from './state.ts';
+import type { RaftContext, LeaderState, RaftState } from './state.ts';
 
-/** Serves, forwards or holds a request of this replica's own client. */
-export function admit(state: RaftState, context: Context, request: Request): void {
+/** Serves, forwards or holds a request from this replica's own client. */
+export function admit(state: RaftState, context: RaftContext, request: Request): void {
   const { leader, role } = state;
   if (context.config.reads === 'local' && request.op.f === 'read') {
     context.out.note({ kind: 'local-read', id: request.id, index: state.lastApplied });
@@ -30,8 +30,8 @@ export function admit(state: RaftState, context: Context, request: Request): voi
 
 function serve(
   state: RaftState,
-  lead: Leadership,
-  context: Context,
+  lead: LeaderState,
+  context: RaftContext,
   request: Request,
   origin: ReplicaId,
 ): void {
@@ -46,28 +46,27 @@ function serve(
   }
   const appended = lead.writes.has(request.id);
   lead.writes.set(request.id, origin);
-  // A retry of an operation that is on its way already only changes where the answer goes.
+  // A retry of an already appended operation only changes where the reply goes.
   if (appended && context.config.bug !== 'no-dedupe') return;
   appendToLog(state, lead, context, { term: state.term, kind: 'command', request });
   replicate(state, lead, context, request.id);
   advanceCommit(state, lead, context);
 }
 
-/** Keeps a request for `gather` micros in the hope of a leader. */
-function hold(state: RaftState, context: Context, request: Request): void {
+/** Holds a request for `gather` microseconds in case a leader appears. */
+function hold(state: RaftState, context: RaftContext, request: Request): void {
   const { config, now, out } = context;
   state.held.set(request.id, { request, until: now + config.gather });
   if (state.held.size === 1) out.setTimer('gather', config.gather, config.gather);
   const open = state.asking.round > 0 && now - state.asking.at < config.gather;
-  if (!open) ask(state, context, request.id);
+  if (!open) probePeers(state, context, request.id);
 }
 
 /**
- * Asks every member whether it would vote for us, to learn how many can be reached. This round
- * elects nobody: were a request able to start an election, a crowd of clients could start several
- * at once, and only randomised timers keep votes from splitting (§5.2).
+ * Sends pre-votes only to count the reachable members. This never starts an election: clients could trigger
+ * several at once, and only randomized timers prevent split votes (§5.2).
  */
-function ask(state: RaftState, context: Context, serves: OperationId): void {
+function probePeers(state: RaftState, context: RaftContext, serves: OperationId): void {
   const round = state.asking.round + 1;
   state.asking = { round, at: context.now, answers: new Set([state.self]) };
   noteGathering(state, context);
@@ -86,17 +85,17 @@ function ask(state: RaftState, context: Context, serves: OperationId): void {
   }
 }
 
-const answered = (state: RaftState): NonNullable<Reply['gathered']> =>
+const probeResult = (state: RaftState): NonNullable<Reply['gathered']> =>
   gathered(state, (id) => state.asking.answers.has(id));
 
-function noteGathering(state: RaftState, { out }: Context): void {
-  out.note({ kind: 'gathering', ...answered(state) });
+function noteGathering(state: RaftState, { out }: RaftContext): void {
+  out.note({ kind: 'gathering', ...probeResult(state) });
 }
 
-/** Somebody answered our asking round; yes or no, it can be reached. */
-export function onAskReply(
+/** Counts a probe reply. Whether granted or not, it shows that the sender is reachable. */
+export function onProbeReply(
   state: RaftState,
-  context: Context,
+  context: RaftContext,
   from: ReplicaId,
   round: number,
 ): void {
@@ -105,8 +104,8 @@ export function onAskReply(
   noteGathering(state, context);
 }
 
-/** Refuses the held requests whose time is up: they have gone nowhere, so they have no effect. */
-export function onGatherTimeout(state: RaftState, { config, now, out }: Context): void {
+/** Refuses the held requests whose time is up. They were never sent on, so they definitely failed. */
+export function onGatherTimeout(state: RaftState, { config, now, out }: RaftContext): void {
   let next = Infinity;
   for (const [id, { until }] of state.held) {
     if (until > now) {
@@ -119,15 +118,15 @@ export function onGatherTimeout(state: RaftState, { config, now, out }: Context)
       outcome: 'failed',
       why: 'no-leader',
       answeredBy: [],
-      gathered: answered(state),
+      gathered: probeResult(state),
     });
   }
   const wait = Math.min(next - now, config.gather);
   if (state.held.size > 0) out.setTimer('gather', wait, wait);
 }
 
-/** This replica now knows who leads its term (perhaps itself): held requests go on their way. */
-export function learnLeader(state: RaftState, context: Context, leader: ReplicaId): void {
+/** Records the current term's leader (possibly this replica) and releases the held requests. */
+export function learnLeader(state: RaftState, context: RaftContext, leader: ReplicaId): void {
   if (state.leader === leader) return;
   loseLeader(state, context);
   abandonForwarded(state, context, leader);
@@ -139,10 +138,10 @@ export function learnLeader(state: RaftState, context: Context, leader: ReplicaI
   for (const { request } of held) admit(state, context, request);
 }
 
-/** A follower passes on its client's request. */
+/** Handles a client request forwarded by a follower. */
 export function onForward(
   state: RaftState,
-  context: Context,
+  context: RaftContext,
   from: ReplicaId,
   request: Request,
 ): void {
@@ -150,20 +149,20 @@ export function onForward(
   else context.out.send(from, { kind: 'not-leader', id: request.id });
 }
 
-/** The leader answers what we forwarded. */
+/** Relays the leader's reply to a forwarded request. */
 export function onForwardReply(
   state: RaftState,
-  { out }: Context,
+  { out }: RaftContext,
   id: OperationId,
   reply: Reply,
 ): void {
   if (state.forwarded.delete(id)) out.respond(id, reply);
 }
 
-/** Whom we took for the leader has done nothing with the request: start over. */
+/** Retries a forwarded request whose receiver was not the leader and did nothing with it. */
 export function onNotLeader(
   state: RaftState,
-  context: Context,
+  context: RaftContext,
   from: ReplicaId,
   id: OperationId,
 ): void {

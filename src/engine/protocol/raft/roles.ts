@@ -1,17 +1,17 @@
-/** Leaving office: how a replica becomes a follower, and what the clients it served are told. */
+/** Transitions to follower, and the replies that pending clients get. */
 import type { Micros, OperationId, ReplicaId, Reply } from '../../model.ts';
 import type { RaftNote } from './messages.ts';
 import { FOLLOWER, gathered, persistVote } from './state.ts';
-import type { Context, Leadership, RaftState } from './state.ts';
+import type { RaftContext, LeaderState, RaftState } from './state.ts';
 
 type StepDownWhy = Extract<RaftNote, { kind: 'stepped-down' }>['why'];
 
-const NOBODY: readonly ReplicaId[] = [];
+const NO_REPLICAS: readonly ReplicaId[] = [];
 
-/** Answers an operation to whoever asked this replica: its own client, or the follower it serves. */
+/** Replies to this replica's own client, or to the follower that forwarded the request. */
 export function answer(
   state: RaftState,
-  { out }: Context,
+  { out }: RaftContext,
   origin: ReplicaId,
   id: OperationId,
   reply: Reply,
@@ -20,40 +20,40 @@ export function answer(
   else out.send(origin, { kind: 'forward-reply', id, reply });
 }
 
-/** The state machine's reply as this replica's. Not by a spread: in Node each copy would have a shape of its own. */
+/** Marks a reply as served by this replica. Avoids a spread, which gives each copy its own V8 shape. */
 export const ownReply = ({ self }: RaftState, reply: Reply): Reply =>
   Object.assign({}, reply, { answeredBy: [self] });
 
-/** (Re)arms the follower's and candidate's election timer (§5.2). */
-export function resetElectionTimer({ config, out }: Context): void {
+/** Restarts the election timer of a follower or candidate (§5.2). */
+export function resetElectionTimer({ config, out }: RaftContext): void {
   out.setTimer('election', config.electionTimeoutMin, config.electionTimeoutMax);
 }
 
-/** The rest of an election timeout that began `elapsed` ago. */
-export function resumeElectionTimer({ config, out }: Context, elapsed: Micros): void {
+/** Starts the election timer as if it had been set `elapsed` ago. */
+export function resumeElectionTimer({ config, out }: RaftContext, elapsed: Micros): void {
   const { electionTimeoutMin: min, electionTimeoutMax: max } = config;
   out.setTimer('election', Math.max(1, min - elapsed), Math.max(1, max - elapsed));
 }
 
 /**
- * Gives up on requests forwarded to anybody but `leader`. Their leader may have appended them, so a
- * write is unknown; a read has no effect, so its refusal is certain.
+ * Ends the requests forwarded to any replica but `leader`. Writes become unknown, since they may have been
+ * appended; reads fail.
  */
 export function abandonForwarded(
   state: RaftState,
-  { out }: Context,
+  { out }: RaftContext,
   leader: ReplicaId | null,
 ): void {
   for (const [id, { request, to }] of state.forwarded) {
     if (to === leader) continue;
     state.forwarded.delete(id);
     const outcome = request.op.f === 'read' ? 'failed' : 'unknown';
-    out.respond(id, { outcome, why: 'stepped-down', answeredBy: NOBODY });
+    out.respond(id, { outcome, why: 'stepped-down', answeredBy: NO_REPLICAS });
   }
 }
 
-/** Forgets the leader this replica believed in. */
-export function loseLeader(state: RaftState, context: Context): void {
+/** Forgets the current leader and abandons the requests forwarded to it. */
+export function loseLeader(state: RaftState, context: RaftContext): void {
   if (state.leader === null) return;
   if (state.leader !== state.self) {
     context.out.note({ kind: 'lost-leader', leader: state.leader, term: state.term });
@@ -63,13 +63,13 @@ export function loseLeader(state: RaftState, context: Context): void {
 }
 
 /**
- * A leader leaves office: waiting reads have certainly failed; appended writes may yet be committed
- * by the next leader, so their outcome is unknown.
+ * Makes the leader a follower. Pending reads fail; appended writes become unknown, since the next leader may
+ * commit them.
  */
 export function stepDown(
   state: RaftState,
-  lead: Leadership,
-  context: Context,
+  lead: LeaderState,
+  context: RaftContext,
   why: StepDownWhy,
 ): void {
   const { out } = context;
@@ -82,7 +82,7 @@ export function stepDown(
     answer(state, context, origin, request.id, {
       outcome: 'failed',
       why: 'stepped-down',
-      answeredBy: NOBODY,
+      answeredBy: NO_REPLICAS,
       ...(why === 'lost-majority' && { gathered: heard }),
     });
   }
@@ -90,7 +90,7 @@ export function stepDown(
     answer(state, context, origin, id, {
       outcome: 'unknown',
       why: 'stepped-down',
-      answeredBy: NOBODY,
+      answeredBy: NO_REPLICAS,
     });
   }
   state.role = FOLLOWER;
@@ -100,7 +100,7 @@ export function stepDown(
 }
 
 /** §5.1: a replica that sees a higher term adopts it and becomes a follower. */
-export function adoptTerm(state: RaftState, context: Context, term: number): void {
+export function adoptTerm(state: RaftState, context: RaftContext, term: number): void {
   if (state.role.kind === 'leader') stepDown(state, state.role, context, 'higher-term');
   state.role = FOLLOWER;
   loseLeader(state, context);

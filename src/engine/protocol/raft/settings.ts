@@ -1,65 +1,59 @@
-/** What a Raft service can be told, and its defaults. */
+/** Raft's settings and their defaults. */
 import type { Micros, ReplicaId } from '../../model.ts';
 import type { BreakerSettings } from './breakers.ts';
 import type { LedgerBug, RaftBug } from './bugs.ts';
 
-/**
- * How the leader makes sure that it still leads, and who answers a read (dissertation 6.4, 6.4.1). `local`: nobody
- * makes sure, and a read may be stale.
- */
+/** How reads are served (dissertation 6.4, 6.4.1). `local` skips the leadership check, so it may be stale. */
 export type Reads = 'read-index' | 'lease' | 'follower' | 'local';
 
-/**
- * How those who decide are exchanged: all at once, by way of a time in which both groups have to agree
- * (§6), or one after the other (dissertation 4.1).
- */
+/** How voters are changed: all at once by joint consensus (§6), or one at a time (dissertation 4.1). */
 export type Membership = 'joint' | 'single-server';
 
-/** Optional settings of a service. Micros. */
+/** A Raft service's optional settings. Times are in microseconds. */
 export interface RaftSettings {
   electionTimeoutMin?: Micros;
   electionTimeoutMax?: Micros;
   heartbeat?: Micros;
-  /** Dissertation 9.6: ask for votes without raising the term first. */
+  /** Dissertation 9.6: ask for votes before incrementing the term. */
   preVote?: boolean;
   /** Dissertation 6.2: a leader steps down after an election timeout without a majority. */
   checkQuorum?: boolean;
-  /** How long a replica without a leader asks round before it answers `no-leader`. */
+  /** How long a replica without a leader probes its peers before it replies `no-leader`. */
   gather?: Micros;
-  /** Dissertation 4.2.3, with `checkQuorum`: a replica that hears its leader ignores vote requests. */
+  /** With `checkQuorum`, a replica that hears from its leader ignores vote requests (dissertation 4.2.3). */
   stickyLeader?: boolean;
-  /** A leader sends nothing while a sync of its disk is overdue. */
+  /** If true, a leader sends nothing while an fsync has taken longer than a heartbeat. */
   diskStallsLeader?: boolean;
   /** How long a request waits for a leader before it is refused (queueing.ts). */
   requestTimeout?: Micros;
-  /** Once this many entries have been applied since the last snapshot, the older half is dropped. */
+  /** Compacts the older half of the log once it holds this many applied entries. */
   snapshotAfter?: number;
   reads?: Reads;
-  /** Leases hold while no clock gains or loses more micros than that in a true second. */
+  /** The clock drift that leases tolerate, in microseconds per second. */
   driftBound?: number;
-  /** Who decides at first; default: all. */
+  /** The initial voters. Default: all replicas. */
   voters?: readonly ReplicaId[];
   membership?: Membership;
-  /** Of a service that calls others. */
+  /** Circuit breaker for calls to other services. */
   breaker?: BreakerSettings;
-  /** Broken on purpose. */
+  /** An injected bug. */
   bug?: RaftBug | LedgerBug;
 }
 
-/** What a replica brings to its first start, for published set-ups. */
-export interface RaftPast {
+/** A replica's state at its first start, for reproducing published experiments. */
+export interface RaftInitialState {
   readonly term: number;
-  /** Terms of the entries after the configuration; never falling, none above `term`. */
+  /** Terms of the entries from index 1 on. Non-decreasing, and none above `term`. */
   readonly log: readonly number[];
-  /** How long before its first start its election timer was set; at most the shortest timeout counts. */
+  /** How long before the first start the election timer was set. Counts up to the minimum timeout. */
   readonly elapsed: Micros;
 }
 
-/** A complete configuration of one service. */
+/** A Raft service's configuration, with all defaults filled in. */
 export interface RaftConfig {
-  /** Every replica of the service. */
+  /** All replicas of the service, including non-voters. */
   readonly members: readonly ReplicaId[];
-  /** Bootstrap only: who decides is read from the log, whose entry 0 is made from this. */
+  /** The bootstrap voters, written to log entry 0. After that the log decides. */
   readonly voters: readonly ReplicaId[];
   readonly membership: Membership;
   readonly electionTimeoutMin: Micros;
@@ -70,28 +64,28 @@ export interface RaftConfig {
   readonly gather: Micros;
   readonly stickyLeader: boolean;
   readonly diskStallsLeader: boolean;
-  /** 0: a request is refused after `gather`. */
+  /** How long a request waits for a leader. 0 means that it is refused after `gather`. */
   readonly requestTimeout: Micros;
   readonly snapshotAfter: number;
   readonly reads: Reads;
-  /** How long a round that a majority has acknowledged keeps others from being elected; 0 = no leases. */
+  /** How long after a confirmed round no other leader can be elected; 0 disables leases. */
   readonly lease: Micros;
-  readonly past?: RaftPast;
-  /** Absent: whoever does not answer is asked all the same. */
+  readonly past?: RaftInitialState;
+  /** Circuit breaker for calls to other services. Absent means none. */
   readonly breaker?: BreakerSettings;
   readonly bug?: RaftBug | LedgerBug;
 }
 
-/** As in etcd. Ten customers do not write as much in an hour. */
+/** As in etcd. Ten clients do not write this many entries in an hour. */
 const SNAPSHOT_AFTER = 100_000;
 
-/** 1 %: a hundred times what quartz does. */
+/** Default drift bound in µs per second: 1%, a hundred times that of a quartz clock. */
 export const DRIFT_BOUND = 10_000;
 const SECOND = 1_000_000;
 
 /**
- * Followers elect nobody for the shortest election timeout after they heard their leader. Its clock may
- * be the slowest and theirs the fastest that the bound allows (dissertation 6.4.1).
+ * The lease duration: the minimum election timeout, shortened for the worst case of a slow leader clock and fast
+ * follower clocks (dissertation 6.4.1).
  */
 function leaseOf({ reads, bug, driftBound = DRIFT_BOUND }: RaftSettings, timeout: Micros): Micros {
   if (reads !== 'lease') return 0;

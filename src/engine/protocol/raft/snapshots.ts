@@ -1,7 +1,7 @@
 /**
- * Log compaction (§7, dissertation 5): a replica replaces the older part of its log by the state that it
- * led to, and a leader sends that state to a follower which lacks what it has dropped.
- * Simplified: a snapshot travels in one message, and is taken at once.
+ * Log compaction (§7, dissertation 5): a replica replaces a log prefix with a snapshot, and a leader sends a
+ * snapshot to followers that need compacted entries. Simplification: a snapshot is taken instantly and sent in one
+ * message.
  */
 import type { ReplicaId } from '../../model.ts';
 import { follow } from './append-entries.ts';
@@ -10,10 +10,10 @@ import type { RaftMessage, Snapshot } from './messages.ts';
 import { configurationAt } from './membership.ts';
 import { applyCommitted } from './replicate.ts';
 import { writtenVote } from './state.ts';
-import type { Context, Leadership, RaftState } from './state.ts';
+import type { RaftContext, LeaderState, RaftState } from './state.ts';
 
-/** The applied state; null for a broken protocol that has cut off what it had applied. */
-function takeSnapshot(state: RaftState, { config, machine }: Context): Snapshot | null {
+/** Snapshots the applied state. Null only if an injected bug has truncated applied entries. */
+function takeSnapshot(state: RaftState, { config, machine }: RaftContext): Snapshot | null {
   const index = state.lastApplied;
   const last = entryAt(state.log, index);
   if (!last) return null;
@@ -22,10 +22,10 @@ function takeSnapshot(state: RaftState, { config, machine }: Context): Snapshot 
   return { index, last, configuration, machine: machine.snapshot(state.machine), sessions };
 }
 
-/** In place of all that the journal has. */
+/** Persists a snapshot record, which replaces the whole journal. */
 function persistSnapshot(
   state: RaftState,
-  { config, out }: Context,
+  { config, out }: RaftContext,
   snapshot: Snapshot,
   wait: boolean,
 ): void {
@@ -37,10 +37,10 @@ function persistSnapshot(
 }
 
 /**
- * Drops the older half of a log that has grown long. The rest is kept for followers that are a little
- * behind (as in etcd). Nobody waits for the disk: until it has the snapshot, it has the entries.
+ * Compacts the older half of a long log, keeping the rest for slightly lagging followers (as in etcd). Does not
+ * wait for the disk, which keeps the entries until it has the snapshot.
  */
-export function compact(state: RaftState, context: Context): void {
+export function compact(state: RaftState, context: RaftContext): void {
   const { log, lastApplied } = state;
   const { snapshotAfter } = context.config;
   if (lastApplied - log.first < snapshotAfter) return;
@@ -55,13 +55,13 @@ export function compact(state: RaftState, context: Context): void {
 }
 
 /**
- * What follows on the snapshot is sent as if it had arrived. If it has not, the follower refuses that,
- * and gets it again: also when the next heartbeat overtakes it, which does no harm.
+ * Sends a snapshot and assumes that it arrives. If it does not, or a heartbeat overtakes it, the follower rejects
+ * the next append and the snapshot is resent.
  */
 export function sendSnapshot(
   state: RaftState,
-  lead: Leadership,
-  context: Context,
+  lead: LeaderState,
+  context: RaftContext,
   to: ReplicaId,
 ): void {
   const snapshot = takeSnapshot(state, context);
@@ -81,10 +81,10 @@ export function sendSnapshot(
   });
 }
 
-/** Figure 13. A log that has the snapshot's last entry has all before it, too, and is kept. */
+/** InstallSnapshot (Figure 13). A log that already has the snapshot's last entry is kept. */
 export function onInstallSnapshot(
   state: RaftState,
-  context: Context,
+  context: RaftContext,
   from: ReplicaId,
   { term, round, snapshot, serves }: Extract<RaftMessage, { kind: 'install-snapshot' }>,
 ): void {
@@ -103,14 +103,14 @@ export function onInstallSnapshot(
     term: state.term,
     round,
     index,
-    // An old leader may lead again, in our term, by the time it hears this: it must not count on us.
+    // Reject explicitly: the sender may lead this term by the time the reply arrives, and must not count it.
     refused: old ? { conflictTerm: -1, conflictIndex: state.log.length } : null,
     copied: true,
     serves,
   });
 }
 
-function install(state: RaftState, context: Context, snapshot: Snapshot): void {
+function install(state: RaftState, context: RaftContext, snapshot: Snapshot): void {
   const { index, last, configuration, machine, sessions } = snapshot;
   Object.assign(state.log, { entries: [last], first: index, length: index + 1 });
   state.machine = context.machine.restore(machine);

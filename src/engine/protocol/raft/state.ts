@@ -1,4 +1,3 @@
-/** The state of one Raft replica, and what every handler is given. */
 import type {
   ClientId,
   Micros,
@@ -10,7 +9,7 @@ import type {
   StateMachine,
 } from '../../model.ts';
 import { cloneLog, lastIndex, termAt } from './log.ts';
-import type { Entry, Log } from './log.ts';
+import type { RaftEntry, Log } from './log.ts';
 import type {
   Configuration,
   RaftMessage,
@@ -19,104 +18,103 @@ import type {
   RaftRecord,
   RaftTimer,
   Round,
-  Session,
-  Wish,
+  RaftSession,
+  MembershipRequest,
 } from './messages.ts';
 import type { RaftConfig } from './settings.ts';
 
-/** What a leader knows of a copy. Invariant, of followers: 0 <= match < next. */
-export interface Progress {
-  /** Known to be replicated up to here. */
+/** The leader's view of one replica's log. For followers, 0 <= match < next. */
+export interface ReplicationProgress {
+  /** Highest index known to be replicated (matchIndex). */
   match: number;
-  /** First entry to send next; runs ahead of the acknowledgements while the follower keeps up. */
+  /** Next index to send (nextIndex). Runs ahead of acknowledgements while pipelining. */
   next: number;
-  /** After a refusal the leader sends one message at a time until it knows where the logs agree. */
+  /** True after a rejection: the leader sends one message at a time until it finds where the logs match. */
   probing: boolean;
-  /** Newest round this follower has acknowledged. */
+  /** The newest heartbeat round that this follower has acknowledged. */
   acked: Round;
 }
 
-/** A read the leader has not answered yet (dissertation 6.4). */
+/** A read that the leader has not served yet (dissertation 6.4). */
 export interface PendingRead {
   readonly request: Request;
-  /** Who asked: a follower that forwarded it, or this replica itself. */
+  /** The follower that forwarded the read, or the leader itself. */
   readonly origin: ReplicaId;
   /** -1 until the leader has committed an entry of its own term. */
   readonly readIndex: number;
   readonly round: Round;
 }
 
-/** The volatile state on leaders (Figure 2), plus what is owed to clients. */
-export interface Leadership {
+/** The leader's volatile state (Figure 2), plus its pending client requests. */
+export interface LeaderState {
   readonly kind: 'leader';
-  /** Indexed by replica. Of itself a leader knows what its disk has, and that it is there. */
-  readonly progress: Progress[];
+  /** Indexed by replica. The leader's own entry tracks what its disk has synced. */
+  readonly progress: ReplicationProgress[];
   round: Round;
-  /** Newest round that a majority has acknowledged. */
+  /** The newest heartbeat round acknowledged by a majority. */
   confirmed: Round;
   reads: PendingRead[];
-  /** The last entry of the log by itself: one list for the disk and for every follower that keeps up. */
-  newest: readonly Entry[];
-  /** Since when it has waited for its disk to finish a sync; null: the disk has the whole log. */
+  /** The last log entry as a one-element list, shared by the journal and all up-to-date followers. */
+  newest: readonly RaftEntry[];
+  /** When the current wait for an fsync began; null if the whole log is on disk. */
   syncingSince: Micros | null;
-  /** Appended, uncommitted operations and who asked for them. */
+  /** Appended but uncommitted operations, each with the replica to reply to. */
   readonly writes: Map<OperationId, ReplicaId>;
 }
 
-export type Role =
+export type RaftRole =
   | { readonly kind: 'follower' }
   | { readonly kind: 'pre-candidate'; readonly votes: Set<ReplicaId> }
   | { readonly kind: 'candidate'; readonly votes: Set<ReplicaId> }
-  | Leadership;
+  | LeaderState;
 
-/** A request kept back while this replica knows no leader. */
+/** A request held while this replica knows no leader. */
 export interface HeldRequest {
   readonly request: Request;
   readonly until: Micros;
 }
 
-/** A request that somebody else works on. */
+/** A request forwarded to the leader and awaiting its reply. */
 export interface ForwardedRequest {
   readonly request: Request;
   readonly to: ReplicaId;
-  /** A read that this replica answers itself once it has applied that much (dissertation 6.4). */
+  /** For a follower read: the index to apply before serving it (dissertation 6.4). */
   readonly readIndex?: number;
 }
 
 export interface RaftState {
   readonly self: ReplicaId;
-  /** Everybody who gets entries. Who has no vote follows the log as a learner. */
+  /** All replicas that receive entries. Non-voters follow the log as learners. */
   readonly members: readonly ReplicaId[];
-  /** In force: the latest in the log, committed or not (dissertation 4.1). */
+  /** The latest configuration in the log, committed or not (dissertation 4.1). */
   configuration: Configuration;
-  /** As it was at the last snapshot, for when later ones are cut off. */
+  /** The configuration at the last snapshot, restored if later ones are truncated. */
   settled: Configuration;
-  /** The last word of an operator on who shall decide; a crash forgets it. */
-  wanted: Wish | null;
-  /** Nothing is in the journal yet. */
+  /** The operator's latest membership request. Not persisted. */
+  wanted: MembershipRequest | null;
+  /** True if the journal was empty at boot. */
   readonly fresh: boolean;
-  // Persistent (Figure 2).
+  // Persistent state (Figure 2).
   term: number;
   votedFor: ReplicaId | null;
   readonly log: Log;
-  // Volatile (Figure 2).
+  // Volatile state (Figure 2).
   commitIndex: number;
   lastApplied: number;
-  role: Role;
+  role: RaftRole;
   leader: ReplicaId | null;
-  /** When this replica last heard the leader of its term. */
+  /** When this replica last heard from the leader of its term. */
   heardAt: Micros;
-  // The replicated state: a function of the applied prefix of the log.
+  // The state machine's state, after applying the log up to `lastApplied`.
   machine: object;
-  readonly sessions: Map<ClientId, Session>;
-  // Requests of clients who talk to this replica.
+  readonly sessions: Map<ClientId, RaftSession>;
+  // Requests from this replica's own clients that are waiting for a leader.
   readonly held: Map<OperationId, HeldRequest>;
   readonly forwarded: Map<OperationId, ForwardedRequest>;
-  /** The last time this replica asked round, and who has answered. */
+  /** The latest reachability probe, and the replicas that have replied. */
   asking: { readonly round: number; readonly at: Micros; readonly answers: Set<ReplicaId> };
 }
 
-/** Raft as `ProtocolTypes`. */
 export interface RaftTypes {
   State: RaftState;
   Config: RaftConfig;
@@ -126,25 +124,22 @@ export interface RaftTypes {
   Note: RaftNote | CallNote;
 }
 
-/**
- * What few runs need (extension.ts). A page that begins with a built-in stage has none of its code until
- * a run asks for it.
- */
+/** Hooks for Raft features that few runs need (extension.ts), so that the page can lazy-load them. */
 export interface Extension {
-  /** Before a replica takes an input. */
-  begin(state: RaftState, context: Context): void;
-  /** After it has taken it. */
-  end(state: RaftState, context: Context): void;
-  /** A message that only the extension sends. */
-  deliver(state: RaftState, context: Context, from: ReplicaId, message: RaftMessage): void;
-  /** The log has other entries from `from` on: who decides may have changed. */
+  /** Called before each input. */
+  begin(state: RaftState, context: RaftContext): void;
+  /** Called after each input. */
+  end(state: RaftState, context: RaftContext): void;
+  /** Handles the message kinds that only the extension sends. */
+  deliver(state: RaftState, context: RaftContext, from: ReplicaId, message: RaftMessage): void;
+  /** Called when the log changed from index `from` on, which may change the configuration. */
   stored(state: RaftState, from: number): void;
-  /** A follower lacks entries that this leader has dropped. */
-  sendSnapshot(state: RaftState, lead: Leadership, context: Context, to: ReplicaId): void;
+  /** Called when a follower needs entries that the leader has compacted. */
+  sendSnapshot(state: RaftState, lead: LeaderState, context: RaftContext, to: ReplicaId): void;
 }
 
-/** What a handler works with besides the state: the settings, the machine, its clock, its effects. */
-export interface Context {
+/** What every Raft handler gets besides the state. `now` is the monotonic clock. */
+export interface RaftContext {
   readonly config: RaftConfig;
   readonly extension: Extension | null;
   readonly machine: StateMachine;
@@ -152,14 +147,14 @@ export interface Context {
   readonly out: Out<RaftTypes>;
 }
 
-export const FOLLOWER: Role = { kind: 'follower' };
+export const FOLLOWER: RaftRole = { kind: 'follower' };
 
-/** More than half. */
+/** The size of a majority of the list. */
 export const majority = ({ length }: readonly unknown[]): number => Math.floor(length / 2) + 1;
 
 /**
- * How many were reached of those who decide, and how many it takes: a majority of the configured
- * cluster, however few of it can be reached (§5.2). Of two groups, the one that lacks more.
+ * Counts the reached voters against a majority of the whole configuration (§5.2). During joint consensus, reports
+ * the group with the larger shortfall.
  */
 export function gathered(
   { configuration }: RaftState,
@@ -174,29 +169,29 @@ export function gathered(
     .reduce((least, each) => (each.need - each.have > least.need - least.have ? each : least));
 }
 
-/** Whether these votes win an election. */
+/** True if these votes win an election. */
 export function elected(state: RaftState, votes: ReadonlySet<ReplicaId>): boolean {
   const { have, need } = gathered(state, (id) => votes.has(id));
   return have >= need;
 }
 
-/** §5.4.1: whether a log ending in (lastLogIndex, lastLogTerm) is at least as up to date as ours. */
+/** True if a log ending at (lastLogIndex, lastLogTerm) is at least as up to date as this one (§5.4.1). */
 export function isUpToDate(state: RaftState, lastLogIndex: number, lastLogTerm: number): boolean {
   const last = lastIndex(state.log);
   const lastTerm = termAt(state.log, last);
   return lastLogTerm > lastTerm || (lastLogTerm === lastTerm && lastLogIndex >= last);
 }
 
-/** What the disk gets of a vote. */
+/** The vote to persist; always null with the injected bug `vote-not-persisted`. */
 export const writtenVote = ({ votedFor }: RaftState, { bug }: RaftConfig): ReplicaId | null =>
   bug === 'vote-not-persisted' ? null : votedFor;
 
-/** Writes currentTerm and votedFor; what is sent afterwards waits for the disk (§5.1). */
-export function persistVote(state: RaftState, { config, out }: Context): void {
+/** Persists currentTerm and votedFor. Later messages wait for the disk (§5.1). */
+export function persistVote(state: RaftState, { config, out }: RaftContext): void {
   out.persist({ kind: 'vote', term: state.term, votedFor: writtenVote(state, config) });
 }
 
-function cloneRole(role: Role): Role {
+function cloneRole(role: RaftRole): RaftRole {
   if (role.kind === 'follower') return role;
   if (role.kind !== 'leader') return { kind: role.kind, votes: new Set(role.votes) };
   return {

@@ -1,8 +1,8 @@
-/** What the network and the map may know of a message: its size, its class, what it is for. */
+/** Metadata of Raft's messages: size, class, and the operation and versions that each concerns. */
 import type { MessageClass, Micros, OperationId, VersionId } from '../../model.ts';
 import type { RaftMessage } from './messages.ts';
 
-// Modelled sizes: an RPC with its headers, and one small entry of a wallet.
+// Modelled sizes of an RPC with its headers, and of one small wallet entry.
 const MESSAGE_BYTES = 96;
 const ENTRY_BYTES = 64;
 const NO_VERSIONS: readonly VersionId[] = [];
@@ -14,7 +14,7 @@ export function bytes(message: RaftMessage): number {
   return MESSAGE_BYTES + entries * ENTRY_BYTES;
 }
 
-/** Appends without entries, and their replies, are heartbeats. */
+/** Classifies a message. Appends without entries, and their replies, are heartbeats. */
 export function messageClass(message: RaftMessage): MessageClass {
   switch (message.kind) {
     case 'append-entries':
@@ -37,29 +37,29 @@ export function messageClass(message: RaftMessage): MessageClass {
   }
 }
 
-/** Beats and votes have a lane of their own, or load alone would depose leaders. */
+/** Heartbeats and votes bypass the host's queue, or load alone would depose leaders. */
 export function serviceMicros(message: RaftMessage, unit: Micros): Micros {
   const kind = messageClass(message);
   return kind === 'beat' || kind === 'vote' ? 0 : unit;
 }
 
-/** Definite: a forward that found the queue full has reached nobody's log. */
+/** Rejects a forwarded request when the queue is full. It was never logged, so the failure is definite. */
 export function refusal(message: RaftMessage): RaftMessage | null {
   if (message.kind !== 'forward') return null;
   const reply = { outcome: 'failed', why: 'overload', answeredBy: [] } as const;
   return { kind: 'forward-reply', id: message.request.id, reply };
 }
 
-/** A forward and its answers: refusals of forwards are definite. */
+/** Forwarded requests and their replies must not be duplicated, or "failed" could be wrong. */
 export const once = ({ kind }: RaftMessage): boolean =>
   kind === 'forward' || kind === 'forward-reply' || kind === 'not-leader';
 
-/** Versions travel to followers inside log entries and snapshots, and nowhere else. */
+/** The versions that a message carries. Only log entries and snapshots carry any. */
 export function carries(message: RaftMessage): readonly VersionId[] {
   if (message.kind === 'install-snapshot') return message.ids;
   if (message.kind !== 'append-entries' || message.entries.length === 0) return NO_VERSIONS;
   const { entries } = message;
-  // Nearly all entries are commands: an array of the right size need not grow.
+  // Preallocate, since nearly all entries are commands.
   const versions = new Array<VersionId>(entries.length);
   let count = 0;
   for (const entry of entries) if (entry.kind === 'command') versions[count++] = entry.request.id;
@@ -86,7 +86,7 @@ export function serves(message: RaftMessage): OperationId {
   }
 }
 
-/** Nine messages in ten are these. */
+/** Trace hash fast path for the kinds that make up nine messages in ten. */
 export function numbers(message: RaftMessage): readonly number[] | null {
   if (message.kind === 'append-entries') {
     const { term, prevLogIndex, prevLogTerm, leaderCommit, round } = message;

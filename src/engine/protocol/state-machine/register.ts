@@ -1,9 +1,9 @@
 /**
- * The register state machine: a map from key to value, with read, write, update and compare-and-set. One of
- * the machines Raft can replicate; it knows nothing of logs or replicas.
+ * The register state machine: a key-value map with read, write, update and compare-and-set. It knows nothing of
+ * logs or replicas.
  */
-import type { KindOf } from '../../data/record.ts';
-import { allWallets } from '../../data/wallet/record.ts';
+import type { KindOf } from '../../datatypes/record.ts';
+import { allWallets } from '../../datatypes/wallet/record.ts';
 import { INITIAL, isBare } from '../../model.ts';
 import type {
   Content,
@@ -20,37 +20,38 @@ import type {
 
 interface Cell {
   readonly value: Value;
-  /** Log index that wrote it; 0 for the initial value. */
+  /** Log index of the write; 0 for the initial value. */
   readonly index: number;
 }
 
 /** The applied value of each key. Values are immutable, so a clone shares them. */
-export interface Registers {
+export interface RegisterMachineState {
   readonly cells: Map<Key, Cell>;
 }
 
-interface Under {
+interface ApplyContext {
   readonly kindOf: KindOf;
-  /** In whose name changes are made. */
+  /** The writer id to which changes are attributed. */
   readonly replica: ReplicaId;
 }
 
 const ABSENT: Value = { id: INITIAL, data: null };
-const NOBODY: Reply['answeredBy'] = [];
+const NO_REPLICAS: Reply['answeredBy'] = [];
 
-const valueOf = (state: Registers, key: Key): Value => state.cells.get(key)?.value ?? ABSENT;
+const valueOf = (state: RegisterMachineState, key: Key): Value =>
+  state.cells.get(key)?.value ?? ABSENT;
 
-function answer(state: Registers, op: Operation): Reply {
+function answer(state: RegisterMachineState, op: Operation): Reply {
   const seen = valueOf(state, op.key);
-  return { outcome: 'ok', seen, answeredBy: NOBODY };
+  return { outcome: 'ok', seen, answeredBy: NO_REPLICAS };
 }
 
-/** What an operation leaves behind, or why it leaves nothing. */
+/** Returns an operation's new content, or the reason that it changes nothing. */
 function outcomeOf(
   { id, client, shown }: Request,
   op: Exclude<Operation, { f: 'read' }>,
   seen: Value,
-  { kindOf, replica }: Under,
+  { kindOf, replica }: ApplyContext,
 ): Content | 'mismatch' | 'insufficient' {
   if (op.f === 'update') {
     const at = shown ? { replica, id, client, shown } : { replica, id, client };
@@ -61,37 +62,42 @@ function outcomeOf(
   return content;
 }
 
-/** More than a log has terms; times of a run leave room for them in a number. */
+/** Upper bound on a log's terms, small enough that time * TERMS is still a safe integer. */
 const TERMS = 2 ** 16;
 
 /**
- * In whose name a log's changes are made, its term to be added: no copy's, and no other log's. What a leader
- * wrote and never got confirmed is thus told from what the next one wrote in its place.
+ * The base writer id for a log's changes, distinct from every replica and every other log. Adding the term tells a
+ * leader's uncommitted write from its successor's at the same index.
  */
 export const writerOf = (copies: number, since: Micros): ReplicaId => copies + since * TERMS;
 
-function applyOperation(state: Registers, request: Request, index: number, under: Under): Reply {
+function applyOperation(
+  state: RegisterMachineState,
+  request: Request,
+  index: number,
+  context: ApplyContext,
+): Reply {
   const { id, op } = request;
   if (op.f === 'read') return answer(state, op);
   const seen = valueOf(state, op.key);
-  const left = outcomeOf(request, op, seen, under);
+  const left = outcomeOf(request, op, seen, context);
   if (left === 'insufficient') {
-    const limited = op.f === 'update' && under.kindOf(op.key).limited?.(seen, op.change);
-    if (limited) return { outcome: 'failed', ...limited, answeredBy: NOBODY };
-    return { outcome: 'declined', why: left, seen, answeredBy: NOBODY };
+    const limited = op.f === 'update' && context.kindOf(op.key).limited?.(seen, op.change);
+    if (limited) return { outcome: 'failed', ...limited, answeredBy: NO_REPLICAS };
+    return { outcome: 'declined', why: left, seen, answeredBy: NO_REPLICAS };
   }
-  if (left === 'mismatch') return { outcome: 'failed', why: left, seen, answeredBy: NOBODY };
+  if (left === 'mismatch') return { outcome: 'failed', why: left, seen, answeredBy: NO_REPLICAS };
   const { data } = left;
   state.cells.set(op.key, { value: isBare(left) ? { id, data } : { id, ...left }, index });
-  // A blind write asserts nothing about the value it replaced.
-  if (data === null) return { outcome: 'ok', answeredBy: NOBODY };
-  if (op.f === 'write') return { outcome: 'ok', data, answeredBy: NOBODY };
-  if (isBare(left)) return { outcome: 'ok', seen, data, answeredBy: NOBODY };
+  // Replies to blind writes omit `seen`: they say nothing about the value replaced.
+  if (data === null) return { outcome: 'ok', answeredBy: NO_REPLICAS };
+  if (op.f === 'write') return { outcome: 'ok', data, answeredBy: NO_REPLICAS };
+  if (isBare(left)) return { outcome: 'ok', seen, data, answeredBy: NO_REPLICAS };
   const { data: _, ...more } = left;
-  return { outcome: 'ok', seen, data, ...more, answeredBy: NOBODY };
+  return { outcome: 'ok', seen, data, ...more, answeredBy: NO_REPLICAS };
 }
 
-/** What a replica made of an entry. */
+/** The cached result of applying a log entry. */
 interface Applied {
   readonly request: Request;
   readonly term: number;
@@ -107,10 +113,13 @@ const isSame = (a: Value, b: Value): boolean =>
   a === b || (a.id === b.id && a.data === b.data && a.is === b.is && a.mark === b.mark);
 
 /**
- * All replicas apply the same entry to the same value within moments, and keep what comes of it. So the latest
- * results are handed out again; as they never change, nobody can tell.
+ * An `apply` that caches recent results. All replicas apply the same entry to the same value at about the same
+ * time, so they can share the immutable result.
  */
-function sharing(kindOf: KindOf, writer: ReplicaId): StateMachine<Registers>['apply'] {
+function cachedApply(
+  kindOf: KindOf,
+  writer: ReplicaId,
+): StateMachine<RegisterMachineState>['apply'] {
   const recent = new Array<Applied | undefined>(RECENT);
   return (state, request, index, term) => {
     const { key } = request.op;
@@ -130,13 +139,13 @@ function sharing(kindOf: KindOf, writer: ReplicaId): StateMachine<Registers>['ap
   };
 }
 
-/** A register per key, starting from the numbers that the scenario gives. `writer`: see `writerOf`. */
+/** Creates one register per key with the given initial values. For `writer`, see `writerOf`. */
 export function createRegisters(
   initial: Readonly<Record<Key, number>>,
   kindOf: KindOf = allWallets,
   writer: ReplicaId = 0,
-): StateMachine<Registers> {
-  const first = (): Registers => ({
+): StateMachine<RegisterMachineState> {
+  const first = (): RegisterMachineState => ({
     cells: new Map(
       Object.entries(initial).map(([key, data]) => [
         key,
@@ -146,10 +155,10 @@ export function createRegisters(
   });
   return {
     initial: first,
-    // Calls of flows arrive in any order, which sessions do not allow; their kinds of data know them by id.
+    // Flow calls arrive in any order, which sessions do not allow, so their data types deduplicate by id.
     remembers: ({ op }) =>
       op.f === 'update' && op.change.kind === 'act' && kindOf(op.key).serves !== undefined,
-    apply: sharing(kindOf, writer),
+    apply: cachedApply(kindOf, writer),
     read: answer,
     clone: (state) => ({ cells: new Map(state.cells) }),
     snapshot: (state): readonly (readonly [Key, Cell])[] => [...state.cells],
@@ -159,7 +168,7 @@ export function createRegisters(
   };
 }
 
-function versionOf({ cells }: Registers, key: Key): HeldVersion | undefined {
+function versionOf({ cells }: RegisterMachineState, key: Key): HeldVersion | undefined {
   const cell = cells.get(key);
   return cell && { key, value: cell.value, stamp: [cell.index, 0] };
 }

@@ -1,7 +1,4 @@
-/**
- * `india-dc-cut`: the same three cities with a crowd of twelve, and Delhi off from 10 s to 30 s.
- * Their six wallets are used from every city.
- */
+/** The `india` topology with 12 clients, and Delhi cut off from 10 s to 30 s. All cities use the same six wallets. */
 import type { Scenario } from '../types.ts';
 import { ms } from '../common.ts';
 import { INDIA_CUTS, india } from './india.ts';

@@ -1,15 +1,14 @@
 /**
- * The stage `india`: three cities with three racks each, a phone in every city and one in Indore, a
- * tier 2 city that uses Mumbai. A city is a hub site; each rack is a site of its own on a short cable
- * to the hub, so that one rack can be lost by itself. People belong to the hub, so that a place is a
- * city.
+ * The `india` scenario: three cities with three racks each, a phone in each city, and one in Indore (a tier 2 city
+ * served by Mumbai). Each rack is its own site, linked to the city's hub, so it can be cut off alone. Clients sit
+ * at the hubs.
  *
- * Round trips between hubs: Mumbai-Delhi 40, Mumbai-Bengaluru 50, Delhi-Bengaluru 45 ms, all
- * assumed. Within a city about 2.4 ms, as measured within one cloud region. Indore-Mumbai is
- * modelled: 2.4 times what light takes. The routes are not real cable maps.
+ * Assumed round trips: Mumbai-Delhi 40 ms, Mumbai-Bengaluru 50 ms, Delhi-Bengaluru 45 ms. Within a city about 2.4
+ * ms, as measured in a cloud region. Indore-Mumbai is modelled as 2.4 times the light travel time. The routes are
+ * not real cable maps.
  */
 import type { ClientSettings, Fibre, NamedCut, Scenario, Site } from '../types.ts';
-import { cable, ms, NO_CROWD, PROMISES } from '../common.ts';
+import { cable, ms, NO_CROWD, DEFAULT_INVARIANTS } from '../common.ts';
 
 const RACKS = [1, 2, 3] as const;
 
@@ -23,7 +22,7 @@ const CITIES: readonly City[] = [
   { id: 'delhi', lon: 77.209, lat: 28.6139 },
   { id: 'bengaluru', lon: 77.5946, lat: 12.9716 },
 ];
-/** Where a city's racks stand around its hub, in degrees: far enough apart to be told apart. */
+/** Rack positions relative to the hub, in degrees, spaced to be distinguishable on the map. */
 const RACK_OFFSETS = [
   { lon: -0.35, lat: 0.3 },
   { lon: 0.35, lat: 0.3 },
@@ -71,7 +70,7 @@ export const INDIA_CUTS: NamedCut[] = [
     ],
   },
   {
-    // Nobody is cut off: what went straight goes round.
+    // This cut partitions nothing: traffic is rerouted through Bengaluru.
     id: 'mumbai-delhi-line',
     fibres: ['mumbai-delhi'],
     groups: [{ name: 'all-cities', hosts: INDIA_HOSTS }],
@@ -86,7 +85,7 @@ export const INDIA_CUTS: NamedCut[] = [
   },
 ];
 
-/** A phone; a tier 2 city's mobile network is slower and less even. */
+/** A phone client whose access latency is between `min` and `max` ms. */
 function phone(id: string, site: string, host: string, min: number, max: number): ClientSettings {
   return {
     id,
@@ -113,8 +112,8 @@ export const india: Scenario = {
       switchable: true,
       hosts: INDIA_HOSTS,
       initial: { wallet: 600 },
-      // When a line is cut the next heartbeat comes late by the detection delay, a beat and the
-      // detour, about 320 ms: nobody should stand for election because of that.
+      // After a link cut the next heartbeat takes about 320 ms (detection delay, heartbeat interval and detour),
+      // which should not trigger an election.
       raft: { electionTimeoutMin: ms(400), electionTimeoutMax: ms(800) },
       dynamo: { perRegion: 3 },
     },
@@ -127,10 +126,10 @@ export const india: Scenario = {
   ],
   crowd: {
     ...NO_CROWD,
-    // Neighbours in the list are in different cities, and so are the two of a family.
+    // Alternate cities, so that consecutive clients are in different ones.
     at: RACKS.flatMap((rack) => CITIES.map(({ id }) => ({ site: id, host: rackOf(id, rack) }))),
   },
   cuts: INDIA_CUTS,
   timeline: [],
-  invariants: PROMISES,
+  invariants: DEFAULT_INVARIANTS,
 };

@@ -1,7 +1,7 @@
 /**
- * `mumbai-island-cut`: the same stage with a crowd, and the island city cut off from 10 s to 30 s.
- * Ten customers, two a place, share five family wallets; each wallet is used from both sides of the
- * creek. Their deadline is shorter than their smallest gap, so each has at most one open operation.
+ * The `mumbai` topology with the island city cut off from 10 s to 30 s. Ten clients, two per site, share five
+ * wallets, each used from both sides of the partition. A client's deadline is shorter than its smallest gap, so it
+ * has at most one pending operation.
  */
 import type { ClientSettings, Scenario } from '../types.ts';
 import { CITY_ACCESS, ms } from '../common.ts';
@@ -9,10 +9,10 @@ import { MUMBAI_CUTS, MUMBAI_FIBRES, MUMBAI_SITES, mumbai } from './mumbai.ts';
 
 const WALLETS = ['wallet-1', 'wallet-2', 'wallet-3', 'wallet-4', 'wallet-5'];
 const CUSTOMERS_A_PLACE = 2;
-/** About 150 payments of Rs 55 reach each wallet in a minute: enough that few are declined. */
+/** High enough that few payments are declined: a wallet gets about 150 of Rs 55 per minute. */
 const OPENING_BALANCE = 20_000;
 
-/** Customer i uses wallets i and i + 1 (mod 5): the four in the south already touch all five. */
+/** Client i uses wallets i and i + 1 (mod 5), so the four southern clients cover all five. */
 function customer(index: number, site: string): ClientSettings {
   const wallet = (offset: number): string => WALLETS[(index + offset) % WALLETS.length]!;
   return {
@@ -26,7 +26,7 @@ function customer(index: number, site: string): ClientSettings {
       kind: 'open-loop',
       gapMin: ms(300),
       gapMax: ms(500),
-      // A leader is there by then: the run measures the cut, not the first election.
+      // Start after the first election, so that the run measures only the partition.
       start: ms(1000),
       keys: [wallet(0), wallet(1)],
       readShare: 0.5,

@@ -1,12 +1,12 @@
 /**
- * The stage `mumbai`: five data centres, seven modelled routes, one family wallet, two phones.
- * Delays are an assumed 15-40 ms between Mumbai zones: every pair of sites has a shortest route
- * within that range. The routes follow real roads and rails; they are not real cable maps.
+ * The `mumbai` scenario: five data centres, seven links, one shared wallet and two phones. The shortest route
+ * between any two sites takes an assumed 15-40 ms. Links follow real roads and railways; they are not real cable
+ * maps.
  */
 import type { Fibre, NamedCut, Scenario, Site } from '../types.ts';
-import { cable, CITY_ACCESS, ms, NO_CROWD, PROMISES } from '../common.ts';
+import { cable, CITY_ACCESS, ms, NO_CROWD, DEFAULT_INVARIANTS } from '../common.ts';
 
-/** `Nariman Point, Worli | BKC, Andheri, Vashi`: the creek runs between the two halves. */
+/** The five sites. The creek separates Nariman Point and Worli from BKC, Andheri and Vashi. */
 export const MUMBAI_SITES: Site[] = [
   { id: 'nariman-point', lon: 72.8225, lat: 18.9256 },
   { id: 'worli', lon: 72.8169, lat: 19.0096 },
@@ -32,7 +32,7 @@ export const MUMBAI_CUTS: NamedCut[] = [
   {
     id: 'island-city',
     fibres: ['mahim-causeway', 'dadar-sion-rail', 'harbour'],
-    // In the creek: what lies north of it stays with the north.
+    // Cut positions in the creek, so that everything north of it is drawn on the northern side.
     where: [400, 500, 500],
     groups: [
       { name: 'south', hosts: ['nariman-point', 'worli'] },
@@ -77,7 +77,7 @@ export const mumbai: Scenario = {
     {
       id: 'asha',
       site: 'nariman-point',
-      // Churchgate
+      // Asha is at Churchgate.
       lon: 72.8272,
       lat: 18.9352,
       service: 'main',
@@ -101,5 +101,5 @@ export const mumbai: Scenario = {
   crowd: NO_CROWD,
   cuts: MUMBAI_CUTS,
   timeline: [],
-  invariants: PROMISES,
+  invariants: DEFAULT_INVARIANTS,
 };

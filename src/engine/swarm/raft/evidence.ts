@@ -1,18 +1,15 @@
-/**
- * What can be pointed at when a promise of Raft's own is broken: no customer need have been told anything
- * wrong yet.
- */
+/** Evidence that an internal Raft property is violated, possibly before any client sees a wrong reply. */
 import type { Key, ReplicaId } from '../../model.ts';
 import type { RaftState } from '../../protocol/raft/state.ts';
-import type { Seen } from '../promise.ts';
-import { once } from './promises.ts';
+import type { SwarmObservation } from '../property.ts';
+import { expectedBalances } from './properties.ts';
 
-export type Evidence =
-  /** A second one leads in this term. */
+export type RaftEvidence =
+  /** The host is a second leader in this term. */
   | { readonly kind: 'second-leader'; readonly host: string; readonly term: number }
-  /** It leads, and its log lacks or has changed what was committed there. */
+  /** The host is leader, but its log lacks or has changed the entry committed at `index`. */
   | { readonly kind: 'lacks-committed'; readonly host: string; readonly index: number }
-  /** It holds so much of a key, and would hold `right` had every payment been taken once. */
+  /** The host's balance is `held`, but would be `right` if each payment were applied exactly once. */
   | {
       readonly kind: 'taken-twice';
       readonly host: string;
@@ -21,20 +18,20 @@ export type Evidence =
       readonly right: number;
     };
 
-/** At the moment of the breach; null: the answers themselves show it. */
-export function evidenceOf(seen: Seen, promise: string): Evidence | null {
+/** Call at the time of the violation. Returns null if the client replies are the evidence. */
+export function evidenceOf(seen: SwarmObservation, property: string): RaftEvidence | null {
   const { simulation, invariants } = seen;
   const { hosts } = simulation.scenario;
   const hostOf = (replica: ReplicaId): string => {
     const view = simulation.replicas.find(({ id }) => id === replica);
     return hosts[view?.host ?? 0]!.id;
   };
-  if (promise === 'exactly-once') return takenTwice(seen);
-  const [broken] = invariants.broken.filter(({ invariant }) => NAMES[promise] === invariant);
+  if (property === 'exactly-once') return takenTwice(seen);
+  const [broken] = invariants.broken.filter(({ invariant }) => NAMES[property] === invariant);
   if (!broken) return null;
   const { replica, index, term } = broken;
   const host = hostOf(replica);
-  return promise === 'election-safety'
+  return property === 'election-safety'
     ? { kind: 'second-leader', host, term }
     : { kind: 'lacks-committed', host, index };
 }
@@ -44,13 +41,16 @@ const NAMES: Readonly<Record<string, string>> = {
   'leader-completeness': 'Leader Completeness',
 };
 
-function takenTwice({ simulation, invariants }: Seen): Evidence | null {
+function takenTwice({ simulation, invariants }: SwarmObservation): RaftEvidence | null {
   const { scenario, replicas } = simulation;
   const initial = Object.values(scenario.services)[0]!.initial;
   for (const { slot, host, state } of replicas) {
     if (!state) continue;
     const { lastApplied } = state as RaftState;
-    for (const [key, right] of once(invariants.applied.slice(0, lastApplied + 1), initial)) {
+    for (const [key, right] of expectedBalances(
+      invariants.applied.slice(0, lastApplied + 1),
+      initial,
+    )) {
       const held = simulation.held(slot, key)?.data ?? null;
       if (held !== null && held !== right)
         return { kind: 'taken-twice', host: scenario.hosts[host]!.id, key, held, right };

@@ -1,64 +1,63 @@
 /**
- * Raft's five safety properties (Figure 3), checked after every step of every replica, on what the
- * step touched. A clone goes on by itself. `observe` works on bare states too, without a kernel.
+ * Checks Raft's five safety properties (Figure 3) incrementally after every replica step. Clones are independent.
+ * `observe` also works on bare states, without a kernel.
  */
 import type { Observer, ReplicaView } from '../../kernel/ports.ts';
 import type { Micros, ReplicaId } from '../../model.ts';
 import { cloneLog, createLog, entryAt, lastIndex, termAt } from '../../protocol/raft/log.ts';
-import type { Entry, Log } from '../../protocol/raft/log.ts';
+import type { RaftEntry, Log } from '../../protocol/raft/log.ts';
 import type { RaftState } from '../../protocol/raft/state.ts';
 
-export type Invariant =
+export type RaftInvariantName =
   | 'Election Safety'
   | 'Leader Append-Only'
   | 'Log Matching'
   | 'Leader Completeness'
   | 'State Machine Safety';
 
-export interface Broken {
-  readonly invariant: Invariant;
+export interface RaftInvariantViolation {
+  readonly invariant: RaftInvariantName;
   readonly replica: ReplicaId;
   readonly index: number;
   readonly term: number;
 }
 
-interface Seen {
-  /** The log as it was after the last step, to find what this step touched. */
+interface ReplicaSnapshot {
+  /** The log after the previous step, for finding the entries that this step changed. */
   log: Log;
-  /** The term in which it led after the last step, or 0. */
+  /** The term in which the replica was leader after the previous step, or 0. */
   leading: number;
   commitIndex: number;
   lastApplied: number;
 }
 
-const UNSEEN: Seen = { log: createLog(), leading: 0, commitIndex: 0, lastApplied: 0 };
+const UNSEEN: ReplicaSnapshot = { log: createLog(), leading: 0, commitIndex: 0, lastApplied: 0 };
 
-/** Two entries are the same when their terms and commands are. */
-function same(a: Entry | undefined, b: Entry | undefined): boolean {
+function same(a: RaftEntry | undefined, b: RaftEntry | undefined): boolean {
   if (a === b) return true;
   if (!a || !b || a.term !== b.term || a.kind !== b.kind) return false;
   return a.kind !== 'command' || b.kind !== 'command' || a.request.id === b.request.id;
 }
 
-/** Whether a log has this entry, or a snapshot in its place. */
-const holds = (log: Log, index: number, entry: Entry): boolean =>
+/** True if the log has this entry at `index`, or a snapshot that covers it. */
+const holds = (log: Log, index: number, entry: RaftEntry): boolean =>
   index < log.first || same(entry, entryAt(log, index));
 
 const keyOf = (index: number, term: number): number => index * 2 ** 24 + term;
 
 export class RaftInvariants {
-  readonly broken: Broken[] = [];
-  /** Steps looked at: a checker that saw nothing proves nothing. */
+  readonly broken: RaftInvariantViolation[] = [];
+  /** Number of steps observed, so that tests can rule out a vacuous pass. */
   steps = 0;
   private readonly leaders = new Map<number, ReplicaId>();
-  /** What (index, term) holds, and the term of its predecessor, in whichever log had it first. */
-  private readonly placed = new Map<number, { entry: Entry; before: number }>();
+  /** The first entry seen at each (index, term), with the term of its predecessor. */
+  private readonly placed = new Map<number, { entry: RaftEntry; before: number }>();
   /** By log index: the entry, and the term of the leader that committed it. */
-  private readonly committed: { entry: Entry; inTerm: number }[] = [];
-  /** By log index: what the first replica to apply it applied. */
-  readonly applied: Entry[] = [];
-  private readonly seen = new Map<ReplicaId, Seen>();
-  /** Replicas in office now: their logs must have what is committed below their terms. */
+  private readonly committed: { entry: RaftEntry; inTerm: number }[] = [];
+  /** By log index: the first entry that any replica applied there. */
+  readonly applied: RaftEntry[] = [];
+  private readonly seen = new Map<ReplicaId, ReplicaSnapshot>();
+  /** Current leaders. Their logs must contain every entry committed in an earlier term. */
   private readonly inOffice = new Map<ReplicaId, RaftState>();
 
   clone(): RaftInvariants {
@@ -73,7 +72,7 @@ export class RaftInvariants {
     return copy;
   }
 
-  /** Looks at a replica after a step. */
+  /** Checks the invariants after a step of this replica. */
   observe(replica: ReplicaId, state: RaftState): void {
     this.steps++;
     const before = this.seen.get(replica) ?? UNSEEN;
@@ -95,20 +94,25 @@ export class RaftInvariants {
     });
   }
 
-  /** A replica lost its volatile state: it will apply its log again, from the start. */
+  /** Call when a replica loses its volatile state and will reapply its log from the start. */
   forget(replica: ReplicaId): void {
     this.seen.delete(replica);
     this.inOffice.delete(replica);
   }
 
-  /** Another protocol answers: if Raft ever does again, it begins with empty logs and the first term. */
+  /** Call on a mode switch: if Raft runs again, it starts with empty logs in the first term. */
   beginAnew(): void {
     for (const known of [this.leaders, this.placed, this.seen, this.inOffice]) known.clear();
     this.committed.length = 0;
     this.applied.length = 0;
   }
 
-  private report(invariant: Invariant, replica: ReplicaId, index: number, term: number): void {
+  private report(
+    invariant: RaftInvariantName,
+    replica: ReplicaId,
+    index: number,
+    term: number,
+  ): void {
     this.broken.push({ invariant, replica, index, term });
   }
 
@@ -117,7 +121,7 @@ export class RaftInvariants {
     return log.length !== state.log.length || entryAt(log, last) !== entryAt(state.log, last);
   }
 
-  /** First index that differs from the log as it was; what is dropped at its front was committed. */
+  /** First index that differs from the previous log. Skips the compacted prefix, which is committed. */
   private firstTouched({ log }: RaftState, before: Log): number {
     const first = Math.max(log.first, before.first);
     let index = Math.max(first, Math.min(before.length, log.length));
@@ -125,7 +129,12 @@ export class RaftInvariants {
     return index;
   }
 
-  private checkLog(replica: ReplicaId, state: RaftState, before: Seen, leading: number): void {
+  private checkLog(
+    replica: ReplicaId,
+    state: RaftState,
+    before: ReplicaSnapshot,
+    leading: number,
+  ): void {
     if (!this.touched(state, before.log)) return;
     const first = this.firstTouched(state, before.log);
     if (leading > 0 && before.leading === leading && first < before.log.length) {
@@ -134,7 +143,7 @@ export class RaftInvariants {
     // By induction: (index, term) fixes the entry and its predecessor's term, hence all before it.
     for (let index = first; index <= lastIndex(state.log); index++) {
       const entry = entryAt(state.log, index)!;
-      // The oldest entry of a log that came with a snapshot stands alone.
+      // After a snapshot, the log's first entry has no predecessor to compare.
       if (index > 0 && index === state.log.first) continue;
       const previous = termAt(state.log, index - 1);
       const place = this.placed.get(keyOf(index, entry.term));
@@ -156,7 +165,7 @@ export class RaftInvariants {
     });
   }
 
-  private checkCommitted(state: RaftState, before: Seen): void {
+  private checkCommitted(state: RaftState, before: ReplicaSnapshot): void {
     for (let index = before.commitIndex + 1; index <= state.commitIndex; index++) {
       const entry = entryAt(state.log, index);
       if (!entry) continue;
@@ -169,7 +178,7 @@ export class RaftInvariants {
     }
   }
 
-  private checkApplied(replica: ReplicaId, state: RaftState, before: Seen): void {
+  private checkApplied(replica: ReplicaId, state: RaftState, before: ReplicaSnapshot): void {
     for (let index = before.lastApplied + 1; index <= state.lastApplied; index++) {
       const entry = entryAt(state.log, index);
       if (!entry) continue;
@@ -180,7 +189,10 @@ export class RaftInvariants {
   }
 }
 
-/** The same checks as a kernel observer, of the first service: each log is one of its own. `replicas` is asked once the kernel exists. */
+/**
+ * Runs the checks as a kernel observer, for the first service only, since each service has its own log. `replicas`
+ * is a callback because the kernel does not exist yet.
+ */
 export function observeRaft(
   invariants: RaftInvariants,
   replicas: () => readonly ReplicaView[],

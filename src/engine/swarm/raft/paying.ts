@@ -1,4 +1,4 @@
-/** A random run whose people pay each other: a service between two banks in place of one that keeps wallets. */
+/** Converts a random run from wallets to payments through a service between two banks. */
 import type { Micros } from '../../model.ts';
 import type { ClientSettings, Scenario, ServiceSettings } from '../../scenario/types.ts';
 import type { Dice } from '../dice.ts';
@@ -7,17 +7,20 @@ const BALANCE = 10_000;
 const BANKS = ['bank-red', 'bank-blue'] as const;
 const FLOWS = ['payments', 'saga', 'two-phase'] as const;
 const SECOND = 1_000_000;
-/** Until the end, however long a phone hears nothing. */
+/** Enough status polls to last until the end of the run. */
 const CHECKS = { first: 8 * SECOND, pause: 5 * SECOND, growth: 1, most: 100 };
-/** Longer than the longest pause before a bank that was silent is asked again, and what follows then. */
+/** Covers the longest backoff before a silent bank is retried, plus the work that follows. */
 const TO_THE_END = 80 * SECOND;
 
-/** The same places, machines and trouble; on each machine there is one of every service. */
-export function paying(scenario: Scenario, repairedAt: Micros, dice: Dice): Scenario {
+/** Keeps the sites, hosts and faults, and puts a replica of every service on each host. */
+export function withPayments(scenario: Scenario, repairedAt: Micros, dice: Dice): Scenario {
   const main = scenario.services['main']!;
   const accounts = scenario.clients.map(({ id }, i) => `${BANKS[i % BANKS.length]!}:${id}`);
   const { mode, hosts, raft } = main;
-  const kept = (kind: (typeof FLOWS)[number] | 'account', service: string): ServiceSettings => ({
+  const serviceOf = (
+    kind: (typeof FLOWS)[number] | 'account',
+    service: string,
+  ): ServiceSettings => ({
     mode,
     hosts,
     ...(raft && { raft }),
@@ -44,8 +47,8 @@ export function paying(scenario: Scenario, repairedAt: Micros, dice: Dice): Scen
     ...scenario,
     duration: repairedAt + TO_THE_END,
     services: {
-      main: { ...kept(dice.oneOf(FLOWS), 'bank-'), checks: CHECKS },
-      ...Object.fromEntries(BANKS.map((bank) => [bank, kept('account', bank)])),
+      main: { ...serviceOf(dice.oneOf(FLOWS), 'bank-'), checks: CHECKS },
+      ...Object.fromEntries(BANKS.map((bank) => [bank, serviceOf('account', bank)])),
     },
     clients,
   };

@@ -4,7 +4,7 @@
  */
 import { ms } from '../../scenario/common.ts';
 import type { ClientSettings, Intervention } from '../../scenario/types.ts';
-import type { Fields, Micros } from '../../model.ts';
+import type { ChangeFields, Micros } from '../../model.ts';
 
 const friend = (id: string, site: string, city: string): ClientSettings => ({
   id,
@@ -28,7 +28,7 @@ const act = (
   client: string,
   key: 'list' | 'page',
   name: string,
-  fields: Fields,
+  fields: ChangeFields,
 ): Intervention => ({
   kind: 'invoke',
   at,
@@ -41,7 +41,10 @@ const WORDS = { meera: 'laddoos ', kabir: 'diyas ', divya: 'flowers ' } as const
 export const PAGE = HEADING + Object.values(WORDS).join('');
 
 /** A letter every 200 ms from 12 s on, by each at once; the cities cannot hear each other then. */
-const typed = (letter: (sign: string) => [name: string, fields: Fields], backwards: boolean) =>
+const typed = (
+  letter: (sign: string) => [name: string, fields: ChangeFields],
+  backwards: boolean,
+) =>
   Object.entries(WORDS).flatMap(([client, word]) =>
     (backwards ? word.split('').toReversed() : word.split('')).map((sign, i) =>
       act(ms(12_000 + 200 * i), client, 'page', ...letter(sign)),

@@ -1,5 +1,5 @@
 /** What there is to try with likes, a list, a page and seats, and how a run of them is summed up. */
-import type { Fields } from '../../model.ts';
+import type { ChangeFields } from '../../model.ts';
 import type { Reading, Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
 import { step } from '../story.ts';
@@ -37,7 +37,7 @@ export const STORY_READINGS: Readings = {
 
 const cut: Action = { kind: 'cut', fibres: APART };
 const repair: Action = { kind: 'repair' };
-const writes = (client: string, key: string, name: string, fields: Fields): Action => ({
+const writes = (client: string, key: string, name: string, fields: ChangeFields): Action => ({
   kind: 'invoke',
   client,
   act: { kind: 'change', key, change: { kind: 'act', name, fields } },

@@ -3,7 +3,7 @@
  * An assumed story, not a record of any outage. One hour of it is 10 s of the run, which starts at midnight.
  */
 import type { Micros } from '../../model.ts';
-import { CITY_ACCESS, PROMISES, ms } from '../../scenario/common.ts';
+import { CITY_ACCESS, DEFAULT_INVARIANTS, ms } from '../../scenario/common.ts';
 import { MUMBAI_FIBRES, MUMBAI_SITES, mumbai } from '../../scenario/library/mumbai.ts';
 import type { ClientSettings, Fibre, Scenario } from '../../scenario/types.ts';
 import type { ServiceSettings, Setting, Workload } from '../../scenario/types.ts';
@@ -125,7 +125,10 @@ export const monsoon: Scenario = {
     { id: 'first-repair', by: 'crew', kind: 'heal', at: hour(11.5), fibres: ['airoli'] },
     { id: 'second-repair', by: 'crew', kind: 'heal', at: hour(14), fibres: ['western-line'] },
   ],
-  invariants: [...PROMISES, { name: 'nothing-lost', promisedIn: ['hands-off', 'forward'] }],
+  invariants: [
+    ...DEFAULT_INVARIANTS,
+    { name: 'nothing-lost', promisedIn: ['hands-off', 'forward'] },
+  ],
   strategies: {
     story: decisions(false),
     'hands-off': decisions(true),

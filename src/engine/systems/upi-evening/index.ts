@@ -1,4 +1,4 @@
-import { blockOf } from '../../scenario/one-way.ts';
+import { oneWayCutBlock } from '../../scenario/one-way.ts';
 import type { SystemRecord } from '../system.ts';
 import { ANSWERS_LOST } from '../upi/scenario.ts';
 import { CLAIMS, READINGS } from './claims.ts';
@@ -6,7 +6,7 @@ import { CONTROLS, SCOREBOARD_READINGS } from './controls.ts';
 import { CUT, upiEvening } from './scenario.ts';
 import { STORY, STORY_READINGS } from './story.ts';
 
-const { pairs } = blockOf(upiEvening, ANSWERS_LOST);
+const { pairs } = oneWayCutBlock(upiEvening, ANSWERS_LOST);
 
 export const UPI_EVENING: SystemRecord = {
   scenario: upiEvening,

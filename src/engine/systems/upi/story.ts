@@ -1,7 +1,7 @@
 /** What there is to try with one payment between banks, and how a run is summed up. */
 import type { Readings } from '../../reading/types.ts';
 import { ms } from '../../scenario/common.ts';
-import { blockOf } from '../../scenario/one-way.ts';
+import { oneWayCutBlock } from '../../scenario/one-way.ts';
 import { pause, step } from '../story.ts';
 import type { Ending, Story } from '../story.ts';
 import { ANSWERS_LOST, BANK_LINE, addressOf, bankOf, upi } from './scenario.ts';
@@ -101,7 +101,7 @@ export const STORY: Story = {
       ...ONE,
       steps: [
         under('hasty'),
-        step(0, blockOf(upi, ANSWERS_LOST)),
+        step(0, oneWayCutBlock(upi, ANSWERS_LOST)),
         step(TAP, pays('meera', 'divya'), 'try.hasty.1'),
         step(8000, repair),
       ],

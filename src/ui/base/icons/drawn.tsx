@@ -1,10 +1,10 @@
 /**
- * Text whose Devanagari words are drawn where their outline is known: they are read before Hindi is
- * chosen, and a device without the script would show boxes.
+ * Renders known Devanagari words as SVG outlines. They appear before Hindi is selected, when a device without the
+ * script would show boxes.
  */
 import './drawn.css';
 
-/** The words with an outline in the page (`devanagari.ts`): its id there, and its width. */
+/** The id and width of each word's inlined outline (`devanagari.ts`). */
 export const DRAWN = {
   हिन्दी: { id: 'drawn-hindi', width: 945 },
   'कैप लोकल': { id: 'drawn-cap-local', width: 2153 },
@@ -16,8 +16,8 @@ const ABOVE = 450;
 const BELOW = 200;
 const KNOWN = new RegExp(`(${Object.keys(DRAWN).join('|')})`);
 
-/** The text as it is for whoever listens, drawn for whoever looks. */
-export function Drawn({ text }: { readonly text: string }) {
+/** Draws known words as outlines, keeping the plain text for screen readers. */
+export function DrawnText({ text }: { readonly text: string }) {
   return text.split(KNOWN).map((part, i) => {
     return part in DRAWN ? <DrawnWord key={i} word={part as keyof typeof DRAWN} /> : part;
   });

@@ -1,4 +1,4 @@
-/** Icons: every state has its own outline, colour only repeats it. All are decoration beside words. */
+/** Decorative icons, always shown beside text. Each state has its own shape, so colour is redundant. */
 import type { ReactNode } from 'react';
 
 interface Box {
@@ -28,7 +28,7 @@ const line = {
 
 export type MarkKind = 'paid' | 'checked' | 'failed' | 'declined' | 'pending' | 'sent';
 
-/** Shapes that say what colours say, drawn in a 24 x 24 box. */
+/** The shape for an operation's outcome, in a 24 x 24 box. */
 export function MarkShape({ kind }: { readonly kind: MarkKind }) {
   switch (kind) {
     case 'paid':
@@ -92,7 +92,7 @@ export function MarkShape({ kind }: { readonly kind: MarkKind }) {
   }
 }
 
-export function Mark({ kind }: { readonly kind: MarkKind }) {
+export function OutcomeMark({ kind }: { readonly kind: MarkKind }) {
   return (
     <Icon width={24} height={24} className={`mark mark-${kind}`}>
       <MarkShape kind={kind} />
@@ -102,7 +102,7 @@ export function Mark({ kind }: { readonly kind: MarkKind }) {
 
 export type Track = 'fits' | 'contradicts' | 'unknown';
 
-/** One line with stations, a fork into two crossed ends, or a dashed ring. */
+/** Verdict icon: a single track (linearizable), a crossed-out fork (violated) or a dashed ring (unknown). */
 export function TrackIcon({ kind }: { readonly kind: Track }) {
   return (
     <Icon width={44} height={44} className="track-icon">
@@ -138,8 +138,8 @@ export function TrackIcon({ kind }: { readonly kind: Track }) {
   );
 }
 
-/** Signal arms: level = stop, lowered = go; three blocks, two filled = set how many. */
-const RULES: Readonly<Record<string, ReactNode>> = {
+/** Mode icons: a level signal arm (stop) for CP, a lowered one (go) for AP, two of three blocks for Tunable. */
+const MODE_ICONS: Readonly<Record<string, ReactNode>> = {
   cp: (
     <g {...line} strokeWidth="2.4">
       <path d="M18 26V5M13 26h10" />
@@ -161,10 +161,10 @@ const RULES: Readonly<Record<string, ReactNode>> = {
   ),
 };
 
-export function RuleIcon({ mode }: { readonly mode: string }) {
+export function ModeIcon({ mode }: { readonly mode: string }) {
   return (
     <Icon width={24} height={28} className="rule-icon">
-      {RULES[mode]}
+      {MODE_ICONS[mode]}
     </Icon>
   );
 }

@@ -1,18 +1,18 @@
 /**
- * The one panel: a native dialog over the right column (a sheet on phones). A new one replaces it.
- * A modeless one leaves the map and the bar to the hands: it is read while the run goes on.
+ * The single open panel: a native dialog over the right column (a sheet on phones). Opening another panel replaces
+ * it. A modeless panel leaves the map and the bar usable while the run plays.
  */
 import { use, useEffect, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
 import { isModeless, isOfOneRun, panelOf } from '../../../store/state/panels.ts';
-import { loadLaneWords } from '../../../words/load-lanes.ts';
+import { loadCompareMessages } from '../../../i18n/load-compare.ts';
 import { ToolIcon } from '../icons/icons.tsx';
 import { Replaying } from '../replaying.tsx';
-import { useActions, useApp, useShell, useWords } from '../context.ts';
+import { useActions, useApp, useShell, useMessages } from '../context.ts';
 import { useRunName } from '../controls.ts';
-import { useLate } from '../late.ts';
+import { useLazy } from '../lazy.ts';
 import { linkTerms } from '../terms.tsx';
-import { PanelBefore } from './before.ts';
+import { PanelStackContext } from './panel-stack.ts';
 import { useBack } from './use-back.ts';
 import { useCover } from './use-cover.ts';
 import './panel.css';
@@ -22,24 +22,24 @@ export function Panel(props: {
   readonly children: ReactNode;
   readonly back?: boolean;
 }) {
-  const words = useWords();
+  const words = useMessages();
   const actions = useActions();
   const dialog = useRef<HTMLDialogElement>(null);
   const panel = useApp((state) => state.panel);
-  // As it opened: it goes a moment after it was closed.
+  // Fixed at mount, because the panel unmounts shortly after the store has closed it.
   const [modeless] = useState(() => isModeless(panel));
   const { runIndex, screen } = useShell();
   const headless = useApp((state) => state.embedded) || screen.getState().room;
-  // A compared system's panel stands within the stage, which therefore cannot be made inert for it.
+  // A compared system's panel is rendered inside `.stage`, so `useCover` cannot make `.stage` inert.
   const [modal] = useState(() => !modeless && (headless || runIndex !== undefined));
   const covers = !modeless && !modal;
-  const { before, left } = use(PanelBefore);
+  const { before, left } = use(PanelStackContext);
   const back = before.at(-1);
   useEffect(() => {
     if (dialog.current?.open) return;
     if (modal) dialog.current?.showModal();
     else dialog.current?.show();
-    // Back in a list, it goes on from the row that led away.
+    // After going back to a list, focus the row that opened the previous panel.
     const rows = left && `[data-panel=${left}], [data-panel=${panelOf(left)}]`;
     if (rows) dialog.current?.querySelector<HTMLElement>(rows)?.focus();
   }, [modal, left]);
@@ -58,17 +58,17 @@ export function Panel(props: {
       onClick={(event) => {
         if (modal && event.target === dialog.current) close();
       }}
-      // Escape elsewhere on the page is not meant for a modeless panel.
+      // A modeless panel closes on Escape only while the focus is inside it.
       onKeyDown={(event) => {
         if (modeless && event.key === 'Escape') close();
       }}
     >
       <div className="panel-inside">
-        {/* Within a dialog it would count as a second banner of the page. */}
+        {/* Without role="none", a header inside a dialog counts as a second banner landmark. */}
         <header role="none">
           <h2 id="panel-title">
             {props.title}
-            <Whose />
+            <SystemLabel />
           </h2>
           {back && (
             <button type="button" className="link" onClick={() => actions.openPanel(back)}>
@@ -92,16 +92,21 @@ export function Panel(props: {
   );
 }
 
-/** Beside others a panel says whose it is: several may have one rule. */
-function Whose() {
-  const beside = useApp(({ lanes, panel }) => lanes.length > 0 && isOfOneRun(panel));
+/**
+ * In comparison view, names the system that the panel describes. The number is needed because several systems may
+ * use the same mode.
+ */
+function SystemLabel() {
+  const isComparing = useApp(
+    ({ lanes: comparedRuns, panel }) => comparedRuns.length > 0 && isOfOneRun(panel),
+  );
   const { runIndex: n = 1 } = useShell();
-  const of = useApp(({ lanes }) => lanes.length + 1);
-  const says = useLate(beside ? loadLaneWords : null);
+  const of = useApp(({ lanes: comparedRuns }) => comparedRuns.length + 1);
+  const text = useLazy(isComparing ? loadCompareMessages : null);
   return (
-    beside && (
+    isComparing && (
       <small>
-        {says && `${says.system({ n, of })}: `}
+        {text && `${text.system({ n, of })}: `}
         <RunName />
       </small>
     )

@@ -1,6 +1,6 @@
 /**
- * What `showModal` does, but sparing the header, whose links must work over every panel: the rest of the
- * page is inert, and Escape closes the panel wherever the focus is.
+ * Emulates `showModal` (the page is inert, Escape closes the panel from anywhere) but leaves the header active,
+ * because its links must work over every panel.
  */
 import { useEffect } from 'react';
 import { useActions } from '../context.ts';
@@ -11,7 +11,7 @@ export function useCover(covers: boolean): void {
     if (!covers) return undefined;
     const below = [...document.querySelectorAll('.stage, .striped, .lent')];
     const onKeyDown = ({ key, defaultPrevented, target }: KeyboardEvent): void => {
-      // A dialog within the panel closes first.
+      // Escape closes a nested dialog first.
       const isNested = target instanceof Element && target.closest('dialog dialog') !== null;
       if (key === 'Escape' && !defaultPrevented && !isNested) openPanel(null);
     };

@@ -1,44 +1,49 @@
-/** The one bar: quiet tools left, the beat's one button right. On a phone that button is the bar. */
+/**
+ * The bottom bar: tools on the left, the opening step's main button on the right. On a phone that button fills the
+ * bar.
+ */
 import { createElement } from 'react';
 import type { ComponentType } from 'react';
 import { useShallow } from 'zustand/shallow';
-import { anyBroken, hostsDown } from '../../../store/run/broken.ts';
+import { anyBroken, hostsDown } from '../../../store/run/fault-status.ts';
 import type { App } from '../../../store/state/app.ts';
-import { ASHA_AMOUNT } from '../../../store/opening/opening-stages.ts';
+import { ASHA_AMOUNT } from '../../../store/opening/opening-steps.ts';
 import { isHopByHop } from '../../../store/run/watched.ts';
 import type { State } from '../../../store/state/state.ts';
-import type { Messages } from '../../../words/en.ts';
-import { factor } from '../../../words/format.ts';
-import { RuleIcon, ToolIcon } from '../../base/icons/icons.tsx';
+import type { Messages } from '../../../i18n/en.ts';
+import { factor } from '../../../i18n/format.ts';
+import { ModeIcon, ToolIcon } from '../../base/icons/icons.tsx';
 import type { ToolKind } from '../../base/icons/icons.tsx';
-import { useActions, useApp, useScreen, useShell, useWords } from '../../base/context.ts';
-import { useLate } from '../../base/late.ts';
-import type { Load } from '../../base/late.ts';
-import { turnSideBySide } from '../../base/side-by-side.ts';
+import { useActions, useApp, useScreen, useShell, useMessages } from '../../base/context.ts';
+import { useLazy } from '../../base/lazy.ts';
+import type { Load } from '../../base/lazy.ts';
+import { toggleSideBySide } from '../../base/side-by-side.ts';
 import { useEverySystem } from '../../base/systems.ts';
 import { PageTools } from '../navigation/page-tools.tsx';
 import { TrafficChoice } from './traffic.tsx';
 import './bar.css';
 
-/** The line of time on the bar's edge: the opening does without. */
+/** The timeline on the bar's edge. Lazy-loaded because the opening does not show it. */
 const loadScrubber: Load<ComponentType> = async () => (await import('./scrubber.tsx')).Scrubber;
 
-/** What a lecturer needs. */
-const loadRoom: Load<ComponentType> = async () => (await import('../end/room-view.tsx')).RoomView;
+/** Lazy-loads presenter view. */
+const loadPresenterView: Load<ComponentType> = async () =>
+  (await import('../end/presenter-view.tsx')).PresenterView;
 
-/** What each press led to, where the opening is told hop by hop. */
-const loadHops: Load<ComponentType> = async () => (await import('../caption/hop-told.tsx')).HopTold;
+/** Lazy-loads the captions for the opening's hop-by-hop mode. */
+const loadHops: Load<ComponentType> = async () =>
+  (await import('../caption/hop-caption.tsx')).HopCaption;
 
-/** A hall bets by its talks. */
+/** Lazy-loads the opening's prediction questions. Not used in presenter view, where talks have their own. */
 const loadBet: Load<ComponentType> = async () => (await import('./opening-bet.tsx')).OpeningBet;
 
 export function Bar() {
-  const words = useWords();
+  const words = useMessages();
   const opening = useApp((state) => state.beat !== null);
   const room = useScreen((state) => state.room);
-  const view = useLate(room ? loadRoom : null);
+  const view = useLazy(room ? loadPresenterView : null);
   const hopByHop = useApp(isHopByHop);
-  const hops = useLate(hopByHop ? loadHops : null);
+  const hops = useLazy(hopByHop ? loadHops : null);
   return (
     <footer className="bar" aria-label={words.bar.label}>
       {opening ? <OpeningBar /> : <FreeBar />}
@@ -54,7 +59,7 @@ export function Tool(props: {
   readonly onClick: () => void;
   readonly disabled?: boolean;
   readonly className?: string;
-  /** What it opens is open. */
+  /** True while the feature that this button toggles is open. */
   readonly pressed?: boolean;
 }) {
   return (
@@ -72,7 +77,7 @@ export function Tool(props: {
 }
 
 export function PlayTool({ className }: { readonly className?: string }) {
-  const words = useWords();
+  const words = useMessages();
   const actions = useActions();
   const playing = useApp((state) => state.playing);
   return (
@@ -85,8 +90,8 @@ export function PlayTool({ className }: { readonly className?: string }) {
   );
 }
 
-/** What the beat's button says; null when the story goes on by itself. */
-export function askedLabel(words: Messages, asked: State['asked']): string | null {
+/** Label of the opening step's main button, or null if the step has no such button. */
+export function promptLabel(words: Messages, asked: State['asked']): string | null {
   switch (asked) {
     case 'cut':
       return words.buttons.cutForMe;
@@ -105,15 +110,16 @@ export function askedLabel(words: Messages, asked: State['asked']): string | nul
 }
 
 function OpeningBar() {
-  const words = useWords();
+  const words = useMessages();
   const actions = useActions();
   const [asked, canUndo] = useApp(useShallow((state) => [state.asked, state.canUndo]));
-  const label = askedLabel(words, asked);
-  // On wide screens the asked-for thing itself pulses: the phone's button and the rule's part.
+  const label = promptLabel(words, asked);
+  // On wide screens the prompted control itself pulses (the pay button or the mode selector), so this button is
+  // hidden.
   const elsewhere = asked === 'pay' || asked === 'rule';
   const over = asked === 'doors';
   const room = useScreen((state) => state.room);
-  const bet = useLate(canUndo && !room ? loadBet : null);
+  const bet = useLazy(canUndo && !room ? loadBet : null);
   return (
     <>
       {!over && (
@@ -137,17 +143,18 @@ function OpeningBar() {
       />
       {!room && bet && createElement(bet)}
       {label !== null && (
-        // Its own element for each thing asked: a press that began on one label ends on no other.
+        // Keyed by prompt, so that a press that began on one label cannot fire the next prompt's action.
         <button
           key={asked}
           type="button"
           className={`button beat ${asked === 'repair' ? 'call' : ''} ${elsewhere ? 'only-phone' : ''}`}
           onClick={({ detail }) => {
-            // Hurried presses on Next are counted on by the browser: they must not pay or cut.
+            // Rapid clicks on Next keep raising `detail`; such a click must not trigger the pay or cut that
+            // follows.
             if (asked === 'next' || detail < 2) actions.proceed();
           }}
         >
-          {asked === 'rule' && <RuleIcon mode="ap" />}
+          {asked === 'rule' && <ModeIcon mode="ap" />}
           {label}
         </button>
       )}
@@ -155,7 +162,7 @@ function OpeningBar() {
   );
 }
 
-/** One hand repairs all systems. */
+/** True if any system on screen has a fault. One button repairs all systems. */
 const isBroken = (apps: readonly App[]): boolean =>
   apps.some(({ store, frame }) => {
     const { slice, scenario } = store.getState();
@@ -163,9 +170,9 @@ const isBroken = (apps: readonly App[]): boolean =>
   });
 
 function FreeBar() {
-  const words = useWords();
+  const words = useMessages();
   const actions = useActions();
-  const scrubber = useLate(loadScrubber);
+  const scrubber = useLazy(loadScrubber);
   const room = useScreen((state) => state.room);
   const canUndo = useApp((state) => state.canUndo);
   const broken = useEverySystem(isBroken);
@@ -186,10 +193,10 @@ function FreeBar() {
         icon="beside"
         label={words.bar.beside}
         pressed={beside}
-        onClick={() => turnSideBySide(app, system)}
+        onClick={() => toggleSideBySide(app, system)}
       />
       <TrafficChoice />
-      {/* Room view has no header. */}
+      {/* Presenter view has no header, so the page tools go here. */}
       {room && <PageTools />}
       <RunHash />
       {scrubber && createElement(scrubber)}
@@ -198,10 +205,10 @@ function FreeBar() {
 }
 
 function SpeedChip({ className = '' }: { readonly className?: string }) {
-  const words = useWords();
+  const words = useMessages();
   const actions = useActions();
   const speed = useApp((state) => state.speed);
-  // Where a hand is asked for, time stands: no speed would be true.
+  // Time is stopped while the opening waits for the user, so show "waiting" instead of a speed.
   const waiting = useApp((state) => state.asked !== null);
   const now = speed.auto && speed.factor < 1 ? words.speed.slowMotion : factor(speed.factor);
   return (
@@ -216,7 +223,7 @@ function SpeedChip({ className = '' }: { readonly className?: string }) {
   );
 }
 
-/** Not shown: it tells a benchmark when a replay has reached the screen. */
+/** Hidden element that lets a benchmark detect when a replay has been rendered. */
 function RunHash() {
   const hash = useApp((state) => (state.replaying === null ? state.slice.traceHash : ''));
   return <data className="run-hash" value={hash} hidden />;

@@ -1,42 +1,42 @@
 /**
- * The opening's two bets. They stand in the bar while it asks for nothing, hold no time, and are marked by what
- * really happened. Whoever does not tap misses nothing.
+ * The opening's two optional prediction questions. They appear in the bar while it has no prompt, do not pause the
+ * run, and are graded against the run's actual result.
  */
 import { useState } from 'react';
 import { useShallow } from 'zustand/shallow';
-import { ASHA_AMOUNT } from '../../../store/opening/opening-stages.ts';
+import { ASHA_AMOUNT } from '../../../store/opening/opening-steps.ts';
 import type { State } from '../../../store/state/state.ts';
-import type { Messages } from '../../../words/en.ts';
-import { rupees } from '../../../words/format.ts';
-import { useApp, useWords } from '../../base/context.ts';
-import { Mark } from '../../base/icons/icons.tsx';
+import type { Messages } from '../../../i18n/en.ts';
+import { rupees } from '../../../i18n/format.ts';
+import { useApp, useMessages } from '../../base/context.ts';
+import { OutcomeMark } from '../../base/icons/icons.tsx';
 import './opening-bet.css';
 
 type Option = boolean | number;
-type Story = Pick<State, 'beat' | 'asked' | 'facts'>;
+type OpeningState = Pick<State, 'beat' | 'asked' | 'facts'>;
 
 interface Bet {
   readonly ask: 'paid' | 'left';
   readonly isOpen: boolean;
   readonly options: readonly Option[];
-  /** Null: the run has not said yet. */
+  /** The correct answer, or null until the run has produced it. */
   readonly right: Option | null;
 }
 
-function betAt({ beat, asked, facts }: Story): Bet | null {
+function betAt({ beat, asked, facts }: OpeningState): Bet | null {
   if (!facts) return null;
   if (beat === 'refused') {
     const outcome = facts.asha?.outcome ?? null;
-    // Pending is neither yes nor no.
+    // An unknown outcome counts as neither yes nor no.
     const right = outcome === null || outcome === 'unknown' ? null : outcome === 'ok';
     return { ask: 'paid', isOpen: outcome === null, options: [true, false], right };
   }
-  const [before, his] = [facts.check?.left ?? null, facts.ravi?.amount];
-  if (beat === 'rule' || before === null || his === undefined) return null;
+  const [before, raviAmount] = [facts.check?.left ?? null, facts.ravi?.amount];
+  if (beat === 'rule' || before === null || raviAmount === undefined) return null;
   return {
     ask: 'left',
     isOpen: beat === 'replay' || beat === 'verdict' || asked === 'repair',
-    options: [before - ASHA_AMOUNT - his, before - ASHA_AMOUNT, before - his],
+    options: [before - ASHA_AMOUNT - raviAmount, before - ASHA_AMOUNT, before - raviAmount],
     right: beat === 'settled' ? facts.settled : null,
   };
 }
@@ -46,17 +46,17 @@ const optionText = ({ bets }: Messages, option: Option): string =>
 
 export function OpeningBet() {
   const bet = betAt(useApp(useShallow(({ beat, asked, facts }) => ({ beat, asked, facts }))));
-  return bet && <Asked key={bet.ask} {...bet} />;
+  return bet && <BetQuestion key={bet.ask} {...bet} />;
 }
 
-function Asked({ ask, isOpen, options, right }: Bet) {
-  const words = useWords();
+function BetQuestion({ ask, isOpen, options, right }: Bet) {
+  const words = useMessages();
   const [chosen, setChosen] = useState<Option | null>(null);
   const isMarked = chosen !== null && right !== null;
   return (
     <>
       <output className="opening-mark">
-        {isMarked && <Mark kind={chosen === right ? 'paid' : 'failed'} />}
+        {isMarked && <OutcomeMark kind={chosen === right ? 'paid' : 'failed'} />}
         {isMarked &&
           words.bets[chosen === right ? 'right' : 'wrong']({
             said: optionText(words, chosen),
@@ -71,7 +71,7 @@ function Asked({ ask, isOpen, options, right }: Bet) {
               key={String(option)}
               type="button"
               aria-pressed={option === chosen}
-              // The second press of a double click was meant for the button that stood here.
+              // Ignore the second click of a double click: it was aimed at the button previously in this spot.
               onClick={({ detail }) => detail < 2 && setChosen(option)}
             >
               {optionText(words, option)}

@@ -1,49 +1,49 @@
-/** The line of time on the bar's upper edge: a tap opens all of it. */
+/** The thin timeline on the bar's upper edge. A tap opens the full timeline panel. */
 import { useMemo } from 'react';
-import type { TimeMessages } from '../../../words/load-time.ts';
+import type { TimeMessages } from '../../../i18n/load-time.ts';
 import { useActions, useApp } from '../../base/context.ts';
-import { useLate } from '../../base/late.ts';
-import { Bands, useBands } from '../../panels/time/bands.tsx';
-import { loadCatalogues, useTongue } from '../../told/time-kit.ts';
-import type { Catalogues } from '../../told/time-kit.ts';
-import { InThePast } from '../../panels/time/past.tsx';
-import { COLUMNS, evenScale, spanOf } from '../../panels/time/scale.ts';
-import type { Scale } from '../../panels/time/scale.ts';
-import { TimeSlider } from '../../panels/time/slider.tsx';
-import { useForks } from '../../panels/time/use-forks.ts';
-import { useMarksOf } from '../../panels/time/use-marks.ts';
-import '../../panels/time/timeline.css';
+import { useLazy } from '../../base/lazy.ts';
+import { Bands, useBands } from '../../panels/timeline/bands.tsx';
+import { loadCatalogues, useCreateTimelineText } from '../../text/time-kit.ts';
+import type { Catalogues } from '../../text/time-kit.ts';
+import { InThePast } from '../../panels/timeline/past.tsx';
+import { COLUMNS, evenScale, timelineSpan } from '../../panels/timeline/scale.ts';
+import type { Scale } from '../../panels/timeline/scale.ts';
+import { TimeSlider } from '../../panels/timeline/slider.tsx';
+import { useForks } from '../../panels/timeline/use-forks.ts';
+import { useMarksOf } from '../../panels/timeline/use-marks.ts';
+import '../../panels/timeline/timeline.css';
 
 export function Scrubber() {
-  const catalogues = useLate(loadCatalogues);
-  return catalogues && <Worded catalogues={catalogues} />;
+  const catalogues = useLazy(loadCatalogues);
+  return catalogues && <LoadedScrubber catalogues={catalogues} />;
 }
 
-function Worded({ catalogues }: { readonly catalogues: Catalogues }) {
-  useForks(useTongue(catalogues));
-  const { says } = catalogues;
+function LoadedScrubber({ catalogues }: { readonly catalogues: Catalogues }) {
+  useForks(useCreateTimelineText(catalogues));
+  const { says: text } = catalogues;
   const open = useApp((state) => state.panel === 'time');
-  return !open && <Edge says={says} />;
+  return !open && <Edge says={text} />;
 }
 
-function Edge({ says }: { readonly says: TimeMessages }) {
+function Edge({ says: text }: { readonly says: TimeMessages }) {
   const bands = useBands();
   const { openPanel } = useActions();
-  const span = useApp((state) => spanOf(state.frontier));
+  const span = useApp((state) => timelineSpan(state.frontier));
   const scale = useMemo(() => evenScale(span), [span]);
   return (
     <>
-      <TimeSlider says={says} scale={scale} className="time-edge" onTap={() => openPanel('time')}>
+      <TimeSlider says={text} scale={scale} className="time-edge" onTap={() => openPanel('time')}>
         <Bands bands={bands} scale={scale} />
-        <Clashes scale={scale} />
+        <ViolationMarks scale={scale} />
       </TimeSlider>
-      <InThePast says={says} />
+      <InThePast says={text} />
     </>
   );
 }
 
-/** Where answers contradict each other, also where somebody looks at a moment before. */
-function Clashes({ scale }: { readonly scale: Scale }) {
+/** Marks consistency violations on the timeline, including those after the playhead. */
+function ViolationMarks({ scale }: { readonly scale: Scale }) {
   return useMarksOf('contradiction', scale)?.map(
     (n, column) =>
       n > 0 && (

@@ -7,44 +7,44 @@ import {
   crowdSize,
   hasScriptedClients,
 } from '../../../store/run/traffic.ts';
-import type { Traffic } from '../../../store/state/state.ts';
-import { useActions, useApp, useScreen, useWords } from '../../base/context.ts';
+import type { TrafficLevel } from '../../../store/state/state.ts';
+import { useActions, useApp, useScreen, useMessages } from '../../base/context.ts';
 import './traffic.css';
 
 export function TrafficChoice() {
-  const says = useWords().traffic;
+  const text = useMessages().traffic;
   const { setTraffic } = useActions();
   const id = useId();
   const pointed = useRef(false);
   const room = useScreen((state) => state.room);
   const [size, scripted] = useApp(
     useShallow(({ run, scenario }) => [
-      // The run's setting first: the choice shows at once, while its replay is on the way.
+      // Prefer the run's setting, so that the choice shows immediately while the replay is in progress.
       scenario.crowd && (crowdSize(run) ?? scenario.crowd.size),
       hasScriptedClients(scenario),
     ]),
   );
   if (size === undefined) return null;
   const now = TRAFFIC_LEVELS.find((level) => CLIENTS[level] === size);
-  const name = (level: Traffic) => (level === 'off' && scripted ? says.scripted : says[level]);
-  // In room view's large letters there is no space for all three.
+  const name = (level: TrafficLevel) => (level === 'off' && scripted ? text.scripted : text[level]);
+  // Presenter view's large font leaves no space for three radio buttons, so use a dropdown.
   if (room) {
     return (
       <select
         className="traffic-menu"
-        aria-label={says.label}
+        aria-label={text.label}
         value={now ?? ''}
         onPointerDown={() => (pointed.current = true)}
         onBlur={() => (pointed.current = false)}
         onChange={({ target }) => {
-          setTraffic(target.value as Traffic);
-          // Otherwise the presenter's clicker would go on changing the level.
+          setTraffic(target.value as TrafficLevel);
+          // Drop the focus, or the presentation remote's keys would keep changing the level.
           if (pointed.current) target.blur();
         }}
       >
-        {!now && <option value="" disabled>{`${says.label}: ${size}`}</option>}
+        {!now && <option value="" disabled>{`${text.label}: ${size}`}</option>}
         {TRAFFIC_LEVELS.map((level) => (
-          <option key={level} value={level}>{`${says.label}: ${name(level)}`}</option>
+          <option key={level} value={level}>{`${text.label}: ${name(level)}`}</option>
         ))}
       </select>
     );
@@ -52,11 +52,11 @@ export function TrafficChoice() {
   return (
     <div className="traffic" role="radiogroup" aria-labelledby={id}>
       <span id={id} className="traffic-label">
-        {now ? says.label : `${says.label}: ${size}`}
+        {now ? text.label : `${text.label}: ${size}`}
       </span>
       <span className="traffic-levels">
         {TRAFFIC_LEVELS.map((level) => (
-          <label key={level} title={says.clients({ n: CLIENTS[level] })}>
+          <label key={level} title={text.clients({ n: CLIENTS[level] })}>
             <input
               type="radio"
               name={id}

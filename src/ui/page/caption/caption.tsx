@@ -1,36 +1,36 @@
-/** The one sentence in large type. A live region with a fixed block, so that nothing below moves. */
+/** The main caption in large type: a live region of fixed height, so that nothing below it moves. */
 import { useShallow } from 'zustand/shallow';
 import { useApp, useScreen, useShell } from '../../base/context.ts';
 import { linkTerms } from '../../base/terms.tsx';
-import { captionText, plain } from '../../told/caption-text.ts';
+import { captionText, plainCaption } from '../../text/caption-text.ts';
 import { useFlowCaption } from './use-flow-caption.ts';
 import './caption.css';
 
-/** Letters that fit on two lines of a wide screen's caption. */
+/** Characters that fit on two caption lines on a wide screen. */
 const LONG = 85;
 
-/** No line begins with an amount torn from its verb. */
+/** Inserts a no-break space before each amount, so that no line starts with an amount. */
 const unbroken = (sentence: string): string => sentence.replaceAll(' ₹', '\u00a0₹');
 
 export function Caption() {
   const { words } = useShell();
   const ofFlow = useFlowCaption();
-  const told = useScreen((state) => state.told);
+  const override = useScreen((state) => state.told);
   const button = useScreen((state) => state.captionButton);
   const text = useApp(
     useShallow((state) => {
-      const said = told ?? ofFlow;
-      return said ? plain(said) : captionText(words, state);
+      const customText = override ?? ofFlow;
+      return customText ? plainCaption(customText) : captionText(words, state);
     }),
   );
   const opening = useApp((state) => state.beat !== null);
-  // In free play the column is full: a long sentence is set smaller, not on a third line.
+  // In free play there is no spare height, so a long caption is set smaller instead of taking a third line.
   const long = !opening && text.main.length > LONG;
   return (
     <p
       className="caption"
       data-long={long}
-      data-told={opening && told !== null}
+      data-told={opening && override !== null}
       aria-live="polite"
       aria-atomic="true"
     >

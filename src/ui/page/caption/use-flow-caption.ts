@@ -1,5 +1,5 @@
 import { useApp } from '../../base/context.ts';
-import { useFlowWords, useTrail } from '../../told/use-flows.ts';
+import { useFlowWords, useTrail } from '../../text/use-flows.ts';
 
 /** The stage of the followed operation, else the state of the flow's network. Null: the usual caption is right. */
 export function useFlowCaption(): string | null {

@@ -1,36 +1,36 @@
 /**
- * One chart on the shared time axis: partitions as bands, the playhead, and a click that seeks. It is drawn
- * in percent of its box and stretched, so it needs no measuring; text lies over it, and keeps its size.
+ * A chart on the shared time axis, with partition bands, the playhead and click-to-seek. It is drawn in percent of
+ * its box and stretched, so it needs no measuring; text is overlaid to keep its size.
  */
 import { area, curveLinear, curveStepAfter, line, scaleLinear } from 'd3';
 import type { ScaleLinear } from 'd3';
 import type { MouseEvent, ReactNode } from 'react';
 import { useActions, useApp } from '../../base/context.ts';
-import type { Point } from '../../told/chart-series.ts';
-import type { View } from './view.ts';
+import type { ChartPoint } from '../../text/chart-series.ts';
+import type { DashboardView } from './view.ts';
 
-export interface Curve {
-  readonly points: readonly Point[];
+export interface DashboardCurve {
+  readonly points: readonly ChartPoint[];
   readonly colour: string;
-  /** `other`: the other mode's, dashed. `wide`: stays visible under another line at the same height. */
+  /** `other`: the comparison mode's line, dashed. `wide`: stays visible under another line at the same height. */
   readonly style?: 'other' | 'wide';
-  /** Each value holds until the next; the own mode's is filled. */
+  /** Draw as a step function. Filled unless `style` is `other`. */
   readonly steps?: boolean;
-  /** Said at its end. */
+  /** Text shown at the end of the line. */
   readonly label?: string;
 }
 
-/** Room for the line's own width at the top and the bottom. */
+/** Vertical range in percent, inset to leave room for the stroke width. */
 const RANGE = [95, 7];
 
-export const greatest = (...lists: readonly (readonly Point[])[]): number =>
+export const greatest = (...lists: readonly (readonly ChartPoint[])[]): number =>
   lists.flat().reduce((most, { value }) => Math.max(most, value), 0);
 
-export function Chart(props: {
-  readonly view: View;
+export function DashboardChart(props: {
+  readonly view: DashboardView;
   readonly label: string;
-  readonly curves: readonly Curve[];
-  /** The axis ends at a round value at or above this. */
+  readonly curves: readonly DashboardCurve[];
+  /** The y axis ends at a round value at or above this. */
   readonly max: number;
   /** Null: nothing is measured, so there is no scale. */
   readonly topLabel: ((value: number) => string) | null;
@@ -46,7 +46,7 @@ export function Chart(props: {
   };
   const now = x(metrics.time);
   return (
-    // The keyboard seeks with the bar's slider, which is the same timeline.
+    // Keyboard users seek with the bar's slider, which controls the same timeline.
     // oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-noninteractive-element-interactions, jsx-a11y/prefer-tag-over-role
     <div className="live-chart" role="img" aria-label={props.label} onClick={seek}>
       <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true" focusable="false">
@@ -68,7 +68,7 @@ export function Chart(props: {
         ))}
         <path className="live-now" d={`M${now},0V100`} />
       </svg>
-      {/* A range, so that the top of the scale is not taken for a measurement. */}
+      {/* Written as a range, so that the top of the scale is not mistaken for a measurement. */}
       {props.topLabel && <span className="live-top">0–{props.topLabel(y.domain()[1]!)}</span>}
       {endLabels(curves, y, now)}
     </div>
@@ -76,13 +76,13 @@ export function Chart(props: {
 }
 
 function Path(props: {
-  readonly curve: Curve;
-  readonly x: View['x'];
+  readonly curve: DashboardCurve;
+  readonly x: DashboardView['x'];
   readonly y: ScaleLinear<number, number>;
 }) {
   const { points, colour, style, steps } = props.curve;
-  const x = ({ at }: Point): number => props.x(at);
-  const y = ({ value }: Point): number => props.y(value);
+  const x = ({ at }: ChartPoint): number => props.x(at);
+  const y = ({ value }: ChartPoint): number => props.y(value);
   const stroke = line(x, y).curve(steps ? curveStepAfter : curveLinear);
   const fill = steps && style !== 'other' && area(x, props.y(0), y).curve(curveStepAfter).digits(2);
   return (
@@ -93,10 +93,17 @@ function Path(props: {
   );
 }
 
-/** Beside the end of each named line, towards the middle of the chart; those that meet stand in a stack. */
-function endLabels(curves: readonly Curve[], y: (value: number) => number, now: number): ReactNode {
+/**
+ * Labels at the ends of the named lines, on the side facing the chart's middle. Labels in the same half are
+ * stacked.
+ */
+function endLabels(
+  curves: readonly DashboardCurve[],
+  y: (value: number) => number,
+  now: number,
+): ReactNode {
   const named = curves.filter(({ label, points }) => label !== undefined && points.length > 0);
-  const heightOf = ({ points }: Curve): number => y(points.at(-1)!.value);
+  const heightOf = ({ points }: DashboardCurve): number => y(points.at(-1)!.value);
   return (['top', 'bottom'] as const).map((half) => {
     const here = named.filter((curve) => heightOf(curve) < 50 === (half === 'top'));
     const across = now < 50 ? { left: `${now}%` } : { right: `${100 - now}%` };

@@ -1,18 +1,18 @@
-/** Consistency: the checker's verdict with its counts, or how far data that merges has diverged. */
-import { lookedAt, sights } from '../../../store/run/looked.ts';
+/** The consistency row: the checker's verdict and counts, or the divergence of mergeable data. */
+import { focusOf, focusOptions } from '../../../store/run/focus.ts';
 import { markedIds } from '../../../store/run/marked.ts';
-import type { Metrics, Slice } from '../../../store/state/state.ts';
-import { count } from '../../../words/format.ts';
-import { divergenceSteps, violationSteps } from '../../told/chart-series.ts';
-import { answersOf } from '../../told/evidence.ts';
-import { consistencyOf } from '../../told/figures.ts';
-import { Chart, greatest } from './chart.tsx';
-import type { Curve } from './chart.tsx';
+import type { Metrics, RunSummary } from '../../../store/state/state.ts';
+import { count } from '../../../i18n/format.ts';
+import { divergenceSteps, violationSteps } from '../../text/chart-series.ts';
+import { operationsWithReplies } from '../../text/evidence.ts';
+import { consistencyOf } from '../../text/figures.ts';
+import { DashboardChart, greatest } from './chart.tsx';
+import type { DashboardCurve } from './chart.tsx';
 import { GradeMark } from './grade-mark.tsx';
-import { Figure, OTHER_COLOUR, OtherFigure, Row } from './parts.tsx';
-import type { View } from './view.ts';
+import { DashboardFigure, OTHER_COLOUR, OtherFigure, DashboardRow } from './parts.tsx';
+import type { DashboardView } from './view.ts';
 
-/** One violation is not drawn as a wall. */
+/** Minimum top of the y axis, so that a single violation does not fill the chart. */
 const LEAST_MAX = 4;
 
 const COLOURS = {
@@ -22,11 +22,11 @@ const COLOURS = {
   none: 'var(--led-dim)',
 } as const;
 
-/** The answers that revealed a violation; without any, all that were checked. */
-const judged = ({ violations, operations }: Slice) =>
-  violations.length > 0 ? violations.map(({ blame }) => blame) : answersOf(operations);
+/** The operations that revealed a violation or, if there are none, all checked operations. */
+const judged = ({ violations, operations }: RunSummary) =>
+  violations.length > 0 ? violations.map(({ blame }) => blame) : operationsWithReplies(operations);
 
-/** Where a line is too short, it breaks after the number and nowhere else. */
+/** Renders a count that can wrap only between the number and its name. */
 function Count({ text }: { readonly text: string }) {
   const [number, ...name] = text.split(' ');
   return (
@@ -36,15 +36,17 @@ function Count({ text }: { readonly text: string }) {
   );
 }
 
-export function ConsistencyRow({ view }: { readonly view: View }) {
+export function ConsistencyRow({ view }: { readonly view: DashboardView }) {
   const { scenario, metrics, other } = view;
-  const { consistency: says } = view.says;
-  const { merges, isRegister } = lookedAt(scenario);
+  const { consistency: messages } = view.says;
+  const { merges, isRegister } = focusOf(scenario);
   const { grade, text } = consistencyOf(view.says, scenario, metrics);
-  const stepsOf: (metrics: Metrics) => Curve['points'] = merges ? divergenceSteps : violationSteps;
+  const stepsOf: (metrics: Metrics) => DashboardCurve['points'] = merges
+    ? divergenceSteps
+    : violationSteps;
   // A line at zero would say that no violation was found.
   const isChecked = merges || isRegister;
-  const curves: Curve[] = isChecked
+  const curves: DashboardCurve[] = isChecked
     ? [{ points: stepsOf(metrics), colour: COLOURS[merges ? 'partial' : grade], steps: true }]
     : [];
   if (other && isChecked)
@@ -54,47 +56,51 @@ export function ConsistencyRow({ view }: { readonly view: View }) {
       steps: true,
       style: 'other',
     });
-  const behind = sights(scenario).length > 1 ? says.behindAnywhere : says.behind;
+  const behind = focusOptions(scenario).length > 1 ? messages.behindAnywhere : messages.behind;
   const chart = (
-    <Chart
+    <DashboardChart
       view={view}
-      label={merges ? says.mergingChart : says.chart}
+      label={merges ? messages.mergingChart : messages.chart}
       curves={curves}
       max={Math.max(LEAST_MAX, greatest(...curves.map(({ points }) => points)))}
-      topLabel={isChecked ? (top) => `${count(top)} ${merges ? behind : says.perSecond}` : null}
+      topLabel={isChecked ? (top) => `${count(top)} ${merges ? behind : messages.perSecond}` : null}
     />
   );
   return (
-    <Row
+    <DashboardRow
       name="consistency"
-      term={says.term}
-      gloss={merges ? says.mergingGloss : says.gloss}
+      term={messages.term}
+      gloss={merges ? messages.mergingGloss : messages.gloss}
       chart={chart}
     >
-      <Figure view={view} className="live-main" grade={grade} behind={judged}>
+      <DashboardFigure view={view} className="live-main" grade={grade} behind={judged}>
         <GradeMark grade={grade} />
         {text}
-      </Figure>
+      </DashboardFigure>
       <div className="live-counts">
         {isRegister && (
-          <Figure view={view} className="live-count" behind={(slice) => markedIds(slice, 'stale')}>
-            <Count text={says.staleReads({ n: metrics.staleReads })} />
-          </Figure>
+          <DashboardFigure
+            view={view}
+            className="live-count"
+            behind={(slice) => markedIds(slice, 'stale')}
+          >
+            <Count text={messages.staleReads({ n: metrics.staleReads })} />
+          </DashboardFigure>
         )}
         {(isRegister || metrics.lostWrites > 0) && (
-          <Figure
+          <DashboardFigure
             view={view}
             className="live-count"
             behind={({ lostWrites }) => lostWrites.map(({ version }) => version)}
           >
-            <Count text={says.lostWrites({ n: metrics.lostWrites })} />
-          </Figure>
+            <Count text={messages.lostWrites({ n: metrics.lostWrites })} />
+          </DashboardFigure>
         )}
       </div>
       <OtherFigure
         view={view}
         text={other && consistencyOf(view.says, scenario, other.metrics).text}
       />
-    </Row>
+    </DashboardRow>
   );
 }

@@ -1,28 +1,28 @@
-/** The dashboard's place. It is fetched with d3 and its sentences once the opening no longer leads. */
+/** The dashboard's slot. The dashboard, d3 and its messages are lazy-loaded once the opening has ended. */
 import { useCallback } from 'react';
-import { loadDashboard } from '../../../words/load-dashboard.ts';
-import type { WordsLanguage } from '../../../words/language.ts';
+import { loadDashboard } from '../../../i18n/load-dashboard.ts';
+import type { Language } from '../../../i18n/language.ts';
 import { useApp, useShell } from '../../base/context.ts';
-import { useLate } from '../../base/late.ts';
+import { useLazy } from '../../base/lazy.ts';
 import '../../base/replay.css';
 
-export async function loadDashboardView(language: WordsLanguage) {
-  const [{ Dashboard }, says] = await Promise.all([
+export async function loadDashboardView(language: Language) {
+  const [{ Dashboard }, messages] = await Promise.all([
     import('./dashboard.tsx'),
     loadDashboard(language),
   ]);
-  return { Dashboard, says };
+  return { Dashboard, says: messages };
 }
 
 export function DashboardPlace() {
   const { store } = useShell().app;
-  // A panel that is open stays so: it is not what is missing.
-  const say = useCallback(
+  // Only show a notice; an open panel is unaffected by this failure and stays open.
+  const reportLoadFailure = useCallback(
     () => store.setState({ notice: { key: 'notFetched', parameters: {} } }),
     [store],
   );
-  // One that could not be fetched is asked for again after the next intervention.
+  // A failed load is retried after the next intervention.
   const attempt = useApp(({ run }) => run.interventions.length);
-  const loaded = useLate(loadDashboardView, say, attempt);
+  const loaded = useLazy(loadDashboardView, reportLoadFailure, attempt);
   return <div className="dashboard-place">{loaded && <loaded.Dashboard says={loaded.says} />}</div>;
 }

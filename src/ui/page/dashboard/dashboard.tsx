@@ -4,28 +4,28 @@ import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { Micros } from '../../../engine/index.ts';
 import { latestPartition, metricsOf } from '../../../store/run/metrics.ts';
-import { wholeSeconds } from '../../../words/format.ts';
-import type { DashboardMessages } from '../../../words/load-dashboard.ts';
-import { useActions, useApp, useWords } from '../../base/context.ts';
+import { wholeSeconds } from '../../../i18n/format.ts';
+import type { DashboardMessages } from '../../../i18n/load-dashboard.ts';
+import { useActions, useApp, useMessages } from '../../base/context.ts';
 import { OtherModeSwitch } from '../../base/other-mode-switch.tsx';
 import { Replaying } from '../../base/replaying.tsx';
-import { SECOND } from '../../told/chart-series.ts';
+import { SECOND } from '../../text/chart-series.ts';
 import { AvailabilityRow } from './availability-row.tsx';
 import { ConsistencyRow } from './consistency-row.tsx';
-import { Finding } from './finding.tsx';
+import { DashboardFinding } from './finding.tsx';
 import { LatencyRow } from './latency-row.tsx';
-import type { View } from './view.ts';
+import type { DashboardView } from './view.ts';
 import './dashboard.css';
 
-/** A young run fills the charts from the left. */
+/** Minimum span of the time axis, so that a new run fills the charts from the left. */
 const LEAST_SPAN: Micros = 10 * SECOND;
-/** In screen time, between the two modes' figures. */
+/** Maximum lag between the two modes' figures, in wall-clock time. */
 const LAG_ALLOWED: Micros = 1.5 * SECOND;
-/** Percent of the axis that a label takes. */
+/** Label widths in percent of the axis. */
 const LABEL_WIDTH = { tick: 12, partition: 30 };
 
-function useView(says: DashboardMessages): View {
-  const { rules } = useWords();
+function useView(messages: DashboardMessages): DashboardView {
+  const { rules } = useMessages();
   const [scenario, metrics, other, frontier, speed] = useApp(
     useShallow((state) => [
       (state.replayed ?? state).scenario,
@@ -36,11 +36,12 @@ function useView(says: DashboardMessages): View {
     ]),
   );
   return useMemo(() => {
-    // Its worker follows the playhead: after a seek it is still ahead, and after a link far behind.
+    // The other mode's worker trails the playhead: it is ahead after a backward seek and far behind after a shared
+    // link opens.
     const lead = other ? (other.metrics.time - metrics.time) / Math.max(1, speed) : 0;
     const isDrawn = other !== null && lead <= LAG_ALLOWED;
     return {
-      says,
+      says: messages,
       scenario,
       metrics,
       other: isDrawn
@@ -48,20 +49,24 @@ function useView(says: DashboardMessages): View {
         : null,
       x: scaleLinear([0, Math.max(LEAST_SPAN, frontier, metrics.time)], [0, 100]).clamp(true),
     };
-  }, [says, scenario, metrics, other, frontier, speed, rules]);
+  }, [messages, scenario, metrics, other, frontier, speed, rules]);
 }
 
-export function Dashboard({ says }: { readonly says: DashboardMessages }) {
-  const view = useView(says);
+export function Dashboard({ says: messages }: { readonly says: DashboardMessages }) {
+  const view = useView(messages);
   const { openPanel } = useActions();
   const isReplayed = useApp((state) => state.replayed !== null);
   return (
-    <section className="dashboard" data-filling={isReplayed || undefined} aria-label={says.label}>
+    <section
+      className="dashboard"
+      data-filling={isReplayed || undefined}
+      aria-label={messages.label}
+    >
       <AvailabilityRow view={view} />
       <ConsistencyRow view={view} />
       <div className="live-said">
         <Replaying />
-        <Finding view={view} />
+        <DashboardFinding view={view} />
       </div>
       <LatencyRow view={view} />
       <div className="live-tools">
@@ -69,17 +74,17 @@ export function Dashboard({ says }: { readonly says: DashboardMessages }) {
           <svg viewBox="0 0 16 16" aria-hidden="true" focusable="false">
             <path d="M1.5 2.5h13v11h-13zM1.5 6.2h13M1.5 9.8h13M6 2.5v11" />
           </svg>
-          <span>{says.table.open}</span>
+          <span>{messages.table.open}</span>
         </button>
-        <OtherModeSwitch label={says.compare} />
+        <OtherModeSwitch label={messages.compare} />
       </div>
       <TimeAxis view={view} />
     </section>
   );
 }
 
-/** Round times, and the start of the latest partition in place of those that it would touch. */
-function TimeAxis({ view: { says, x, metrics } }: { readonly view: View }) {
+/** Axis ticks at round times. The latest partition's label replaces any ticks that it would overlap. */
+function TimeAxis({ view: { says: messages, x, metrics } }: { readonly view: DashboardView }) {
   const partition = latestPartition(metrics.periods);
   const named = partition && Math.min(x(partition.since), 100 - LABEL_WIDTH.partition);
   const isFree = (at: number): boolean =>
@@ -94,7 +99,7 @@ function TimeAxis({ view: { says, x, metrics } }: { readonly view: View }) {
       ))}
       {partition && (
         <b style={named === x(partition.since) ? { left: `${named}%` } : { right: 0 }}>
-          {says.partition}
+          {messages.partition}
         </b>
       )}
     </div>

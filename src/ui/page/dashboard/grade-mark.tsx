@@ -1,5 +1,5 @@
-/** A tick, a warning or a cross, so that a grade does not rest on its colour. */
-import type { Grade } from '../../told/figures.ts';
+/** A tick, warning or cross icon, so that a grade is not conveyed by colour alone. */
+import type { Grade } from '../../text/figures.ts';
 
 const PATHS = {
   good: 'M2.5 8.5l4 4 7-9',

@@ -1,22 +1,22 @@
-/** What the three rows have in common: a heading, figures that open their operations, the other mode's figure. */
+/** Components shared by the dashboard rows: the row frame, clickable figures and the other mode's figure. */
 import type { ReactNode } from 'react';
 import type { OperationRecord } from '../../../engine/index.ts';
-import type { Slice } from '../../../store/state/state.ts';
+import type { RunSummary } from '../../../store/state/state.ts';
 import { useApp, useShell } from '../../base/context.ts';
 import { linkTerms } from '../../base/terms.tsx';
-import type { Grade } from '../../told/figures.ts';
-import type { View } from './view.ts';
+import type { Grade } from '../../text/figures.ts';
+import type { DashboardView } from './view.ts';
 
 export const OTHER_COLOUR = 'var(--led-other)';
 
-export function Row(props: {
+export function DashboardRow(props: {
   readonly name: 'availability' | 'consistency' | 'latency';
   readonly term: string;
   readonly gloss: string;
   readonly chart: ReactNode;
   readonly children: ReactNode;
 }) {
-  // The history behind the figures of a replay has not reached the page yet.
+  // During a replay the operations behind the figures are not available yet, so the row is inert.
   const isFilling = useApp((state) => state.replayed !== null);
   return (
     <section className="live-row" data-row={props.name} aria-label={props.term} inert={isFilling}>
@@ -31,12 +31,12 @@ export function Row(props: {
   );
 }
 
-export function Figure(props: {
-  readonly view: View;
+export function DashboardFigure(props: {
+  readonly view: DashboardView;
   readonly className: string;
   readonly grade?: Grade;
-  /** Looked for at the press: a history is long. */
-  readonly behind: (slice: Slice) => readonly (OperationRecord | number)[];
+  /** Selects the operations behind the figure. Called only on click, because the history can be long. */
+  readonly behind: (slice: RunSummary) => readonly (OperationRecord | number)[];
   readonly children: ReactNode;
 }) {
   const { store, actions } = useShell().app;
@@ -60,8 +60,8 @@ export function Figure(props: {
   );
 }
 
-/** The line stays while there is no other mode, so that nothing moves when it comes. */
-export function OtherFigure(props: { readonly view: View; readonly text: ReactNode }) {
+/** The other mode's figure. The line is rendered even when empty, to avoid a layout shift. */
+export function OtherFigure(props: { readonly view: DashboardView; readonly text: ReactNode }) {
   const { other } = props.view;
   return (
     <p className="live-other">

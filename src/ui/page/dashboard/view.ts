@@ -1,20 +1,20 @@
-/** What the dashboard's rows draw from. */
+/** The data that all dashboard rows render. */
 import type { ScaleLinear } from 'd3';
 import type { Scenario } from '../../../engine/index.ts';
 import type { Metrics } from '../../../store/state/state.ts';
-import type { DashboardMessages } from '../../../words/load-dashboard.ts';
+import type { DashboardMessages } from '../../../i18n/load-dashboard.ts';
 
-export interface View {
+export interface DashboardView {
   readonly says: DashboardMessages;
   readonly scenario: Scenario;
   readonly metrics: Metrics;
-  /** The same run under the other mode, by that mode's name; null where it is not drawn. */
+  /** The same run under the other mode, with that mode's name. Null if it is not shown. */
   readonly other: {
     readonly name: string;
     readonly metrics: Metrics;
-    /** Still catching up: its lines are right so far, but its figures are of another moment. */
+    /** True while the other run is catching up: its lines are valid, but its figures are for an earlier time. */
     readonly isBehind: boolean;
   } | null;
-  /** From the run's time to percent of a chart's width; all charts share it. */
+  /** Maps simulated time to percent of a chart's width. Shared by all charts. */
   readonly x: ScaleLinear<number, number>;
 }

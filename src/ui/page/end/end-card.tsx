@@ -1,12 +1,12 @@
 /**
- * The end card: the theorem in a sentence, its three letters in full, and the way to the playground. The
+ * The card that ends the opening: the theorem in one sentence, C, A and P spelled out, and links onward. The
  * evidence stays readable beside it.
  */
 import { useEffect, useRef } from 'react';
-import { Drawn } from '../../base/icons/drawn.tsx';
-import { useActions, useApp, useScreen, useShell, useWords } from '../../base/context.ts';
+import { DrawnText } from '../../base/icons/drawn.tsx';
+import { useActions, useApp, useScreen, useShell, useMessages } from '../../base/context.ts';
 import { linkTerms } from '../../base/terms.tsx';
-import { enterRoom } from '../../panels/room/room.ts';
+import { enterPresenterView } from '../../panels/presenter/presenter.ts';
 import './end-card.css';
 
 export function EndCard() {
@@ -15,7 +15,7 @@ export function EndCard() {
 }
 
 function Card() {
-  const words = useWords();
+  const words = useMessages();
   const actions = useActions();
   const shell = useShell();
   const room = useScreen((state) => state.room);
@@ -29,11 +29,11 @@ function Card() {
     <>
       <div className="veil" />
       <dialog open className="end-card" aria-labelledby="end-sentence">
-        {/* Within a dialog it would count as a second banner of the page. */}
+        {/* Without role="none", a header inside a dialog counts as a second banner landmark. */}
         <header role="none">
           <span>{words.app.name}</span>
           <span lang="hi">
-            <Drawn text={words.app.otherName} />
+            <DrawnText text={words.app.otherName} />
           </span>
         </header>
         <div className="end-inside">
@@ -66,7 +66,11 @@ function Card() {
                     {words.doors[door]}
                   </button>
                 ))}
-                <button type="button" className="button quiet" onClick={() => enterRoom(shell)}>
+                <button
+                  type="button"
+                  className="button quiet"
+                  onClick={() => enterPresenterView(shell)}
+                >
                   {words.doors.room}
                 </button>
               </>

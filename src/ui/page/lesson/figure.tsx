@@ -1,44 +1,55 @@
-/** A step's figure: what the run did, as rows of boxes, a grid of replicas, or bars. */
+/** A lesson step's figure: the run's result as rows of boxes, a grid of replicas, or bars. */
 import { Fragment } from 'react';
-import type { BoxRow, Drawing, FigureBox, QuorumRow } from '../../../engine/index.ts';
-import { count, duration, exactMoment, rupees } from '../../../words/format.ts';
-import { personName, shortPlaceName } from '../../../words/names.ts';
+import type { BoxRow, FigureData, FigureBox, QuorumRow } from '../../../engine/index.ts';
+import { count, duration, exactMoment, rupees } from '../../../i18n/format.ts';
+import { personName, shortPlaceName } from '../../../i18n/names.ts';
 import { builtInLesson } from '../../../store/lesson/talks.ts';
 import { useApp, useShell } from '../../base/context.ts';
-import { signText } from '../../base/shown-text.ts';
+import { signText } from '../../base/value-text.ts';
 import { linkTerms } from '../../base/terms.tsx';
-import type { Spoken } from '../../panels/learn/kit.ts';
-import { outcomeText, textOf } from '../../told/lesson-text.ts';
-import { useReplicas } from '../../told/use-replicas.ts';
+import type { LessonTextProps } from '../../panels/learn/kit.ts';
+import { outcomeText, lessonTextOf } from '../../text/lesson-text.ts';
+import { useReplicas } from '../../text/use-replicas.ts';
 import type { StepProps } from './step.ts';
 import './figure.css';
 
-type Drawn<As extends Drawing['as']> = Spoken &
-  Extract<Drawing, { as: As }> & { readonly runs: readonly (string | null)[] };
+type DrawingProps<As extends FigureData['as']> = LessonTextProps &
+  Extract<FigureData, { as: As }> & { readonly runs: readonly (string | null)[] };
 
-export function Figure({ tongue, lesson, step, drawing }: StepProps & { drawing: Drawing }) {
-  const runs = step.figure?.runs?.map((key) => textOf(tongue, lesson, key)) ?? [];
+export function StepFigureView({
+  tongue: context,
+  lesson,
+  step,
+  drawing,
+}: StepProps & { drawing: FigureData }) {
+  const runs = step.figure?.runs?.map((key) => lessonTextOf(context, lesson, key)) ?? [];
   return (
     <figure className="figure">
       <figcaption>
-        {linkTerms(textOf(tongue, lesson, step.figure?.say), builtInLesson(lesson.id) === lesson)}
+        {linkTerms(
+          lessonTextOf(context, lesson, step.figure?.say),
+          builtInLesson(lesson.id) === lesson,
+        )}
       </figcaption>
-      {drawing.as === 'boxes' && <Boxes {...{ tongue, runs }} {...drawing} />}
-      {drawing.as === 'grid' && <Grid {...{ tongue, runs }} {...drawing} />}
-      {drawing.as === 'bars' && <Bars {...{ tongue, runs }} {...drawing} />}
+      {drawing.as === 'boxes' && <Boxes {...{ tongue: context, runs }} {...drawing} />}
+      {drawing.as === 'grid' && <Grid {...{ tongue: context, runs }} {...drawing} />}
+      {drawing.as === 'bars' && <Bars {...{ tongue: context, runs }} {...drawing} />}
     </figure>
   );
 }
 
 const LINKS = { next: '›', whole: '⇄', cut: '✕', out: '→', in: '←', plus: '+', equals: '=' };
 
-function Box({ tongue, box: { is, of, value, note, link } }: Spoken & { box: FigureBox }) {
-  const { words } = tongue;
-  const { figures: says } = tongue.says;
+function Box({
+  tongue: context,
+  box: { is, of, value, note, link },
+}: LessonTextProps & { box: FigureBox }) {
+  const { words } = context;
+  const { figures: messages } = context.says;
   const name = (is === 'payer' || is === 'reader' ? personName : shortPlaceName)(words, of);
   const text = (): string => {
     if (value === null) return is === 'replica' ? words.map.wait : '–';
-    if (typeof value === 'string') return outcomeText(tongue, value);
+    if (typeof value === 'string') return outcomeText(context, value);
     return is === 'site' ? count(value.data) : signText(words, value.shown, value.data);
   };
   return (
@@ -46,24 +57,26 @@ function Box({ tongue, box: { is, of, value, note, link } }: Spoken & { box: Fig
       {link && (
         <span className="figure-link" data-link={link}>
           <b aria-hidden={link !== 'plus' && link !== 'equals'}>{LINKS[link]}</b>
-          {(link === 'cut' || link === 'out' || link === 'in') && <small>{says.links[link]}</small>}
+          {(link === 'cut' || link === 'out' || link === 'in') && (
+            <small>{messages.links[link]}</small>
+          )}
         </span>
       )}
       <span className="figure-box" data-is={is} data-note={note}>
-        <small>{says.boxes[is]({ name })}</small>{' '}
+        <small>{messages.boxes[is]({ name })}</small>{' '}
         <b data-outcome={typeof value === 'string' ? value : undefined}>{text()}</b>{' '}
-        {note && <em>{says.notes[note]}</em>}
+        {note && <em>{messages.notes[note]}</em>}
       </span>
     </>
   );
 }
 
-function Boxes({ tongue, rows, runs }: Drawn<'boxes'>) {
-  const { figures: says } = tongue.says;
+function Boxes({ tongue: context, rows, runs }: DrawingProps<'boxes'>) {
+  const { figures: messages } = context.says;
   const labelOf = ({ payment }: BoxRow, index: number) =>
     payment
-      ? says.payment({
-          name: personName(tongue.words, payment.client),
+      ? messages.payment({
+          name: personName(context.words, payment.client),
           amount: rupees(payment.amount),
           at: exactMoment(payment.at),
         })
@@ -78,7 +91,7 @@ function Boxes({ tongue, rows, runs }: Drawn<'boxes'>) {
         <Fragment key={index}>
           <span className="figure-row">{labelOf(row, index)}</span>
           {row.boxes.map((box, column) => (
-            <Box key={column} tongue={tongue} box={box} />
+            <Box key={column} tongue={context} box={box} />
           ))}
         </Fragment>
       ))}
@@ -87,7 +100,7 @@ function Boxes({ tongue, rows, runs }: Drawn<'boxes'>) {
           (box, column) =>
             isSame(box, column) && (
               <small key={column} className="figure-same" style={{ gridColumn: 2 * column + 1 }}>
-                {says.same}
+                {messages.same}
               </small>
             ),
         )}
@@ -95,23 +108,23 @@ function Boxes({ tongue, rows, runs }: Drawn<'boxes'>) {
   );
 }
 
-function Grid({ tongue, hosts, rows }: Drawn<'grid'>) {
-  const { words } = tongue;
-  const { figures: says } = tongue.says;
+function Grid({ tongue: context, hosts, rows }: DrawingProps<'grid'>) {
+  const { words } = context;
+  const { figures: messages } = context.says;
   const label = ({ client, did, value, hosts: own }: QuorumRow): string => {
     const name = personName(words, client);
     return did === 'reached'
-      ? says.reached({ name, have: own.length, need: value })
-      : says[did]({ name, value: rupees(value) });
+      ? messages.reached({ name, have: own.length, need: value })
+      : messages[did]({ name, value: rupees(value) });
   };
-  /** Where the quorums of two clients overlap. */
+  /** True if the host is in the quorums of two different clients. */
   const isShared = (host: string): boolean =>
     new Set(rows.filter((row) => row.hosts.includes(host)).map(({ client }) => client)).size > 1;
   return (
     <table className="figure-grid">
       <thead>
         <tr>
-          <td>{hosts.some(isShared) ? <mark>{says.overlap}</mark> : says.replicas}</td>
+          <td>{hosts.some(isShared) ? <mark>{messages.overlap}</mark> : messages.replicas}</td>
           {hosts.map((host) => (
             <th key={host} scope="col">
               {shortPlaceName(words, host)}
@@ -133,7 +146,7 @@ function Grid({ tongue, hosts, rows }: Drawn<'grid'>) {
               </td>
             ))}
             <td>
-              {row.outcome && <b data-outcome={row.outcome}>{outcomeText(tongue, row.outcome)}</b>}
+              {row.outcome && <b data-outcome={row.outcome}>{outcomeText(context, row.outcome)}</b>}
             </td>
           </tr>
         ))}
@@ -142,8 +155,8 @@ function Grid({ tongue, hosts, rows }: Drawn<'grid'>) {
   );
 }
 
-function Bars({ tongue, rows, runs }: Drawn<'bars'>) {
-  const { figures: says } = tongue.says;
+function Bars({ tongue: context, rows, runs }: DrawingProps<'bars'>) {
+  const { figures: messages } = context.says;
   const longest = Math.max(1, ...rows.map(({ p50 }) => p50));
   return (
     <>
@@ -152,14 +165,14 @@ function Bars({ tongue, rows, runs }: Drawn<'bars'>) {
           <span>
             {runs[index]} ·{' '}
             <b data-outcome={violations > 0 ? 'failed' : 'ok'}>
-              {says.violations({ n: violations })}
+              {messages.violations({ n: violations })}
             </b>
           </span>{' '}
           <i style={{ width: `${(75 * p50) / longest}%` }} /> <b>{duration(p50)}</b>
         </div>
       ))}
       <p className="figure-pacelc">
-        {says.pacelc
+        {messages.pacelc
           .split('*')
           .map((part, index) => (index % 2 ? <b key={index}>{part}</b> : part))}
       </p>
@@ -167,8 +180,8 @@ function Bars({ tongue, rows, runs }: Drawn<'bars'>) {
   );
 }
 
-/** Says why an old value on a phone or a replica is no violation. */
-export function StaleNote({ tongue }: Spoken) {
+/** Explains why a stale value on a phone or a replica is not a violation. */
+export function StaleNote({ tongue: context }: LessonTextProps) {
   const running = useReplicas(useShell().app).filter(({ up, value }) => up && value !== null);
   const isBehind = new Set(running.map(({ value }) => value)).size > 1;
   const isUnread = useApp(
@@ -177,5 +190,5 @@ export function StaleNote({ tongue }: Spoken) {
       slice.meters.staleReads === 0 &&
       (isBehind || slice.phones.some(({ outOfDateBy }) => outOfDateBy !== null)),
   );
-  return isUnread && <p className="lesson-stale">{linkTerms(tongue.says.figures.unread)}</p>;
+  return isUnread && <p className="lesson-stale">{linkTerms(context.says.figures.unread)}</p>;
 }

@@ -1,49 +1,49 @@
-/** The bar of a lesson: Back, where the reader is, an exercise's tools, and the one button. */
+/** A lesson's bottom bar: Back, the current position, an exercise's tools and the main button. */
 import { useEffect, useRef } from 'react';
 import type { Scenario } from '../../../engine/index.ts';
 import type { Player } from '../../../store/lesson/player.ts';
 import { isDone, stepOf } from '../../../store/lesson/progress.ts';
-import type { Progress } from '../../../store/lesson/progress.ts';
+import type { LessonProgress } from '../../../store/lesson/progress.ts';
 import { builtInLesson, closingPanel, stopsOf } from '../../../store/lesson/talks.ts';
-import { anyBroken } from '../../../store/run/broken.ts';
+import { anyBroken } from '../../../store/run/fault-status.ts';
 import { useActions, useApp } from '../../base/context.ts';
 import { ToolIcon } from '../../base/icons/icons.tsx';
 import { useSubject } from '../../base/use-subject.ts';
-import { useLessonTongue, usePlayer, useProgress } from '../../panels/learn/kit.ts';
-import { gateText, titleOf } from '../../told/lesson-text.ts';
-import type { LessonTongue } from '../../told/lesson-text.ts';
+import { useLessonTextContext, usePlayer, useProgress } from '../../panels/learn/kit.ts';
+import { gateText, titleOf } from '../../text/lesson-text.ts';
+import type { LessonTextContext } from '../../text/lesson-text.ts';
 import { PlayTool, Tool } from '../bar/bar.tsx';
 
-interface Onward {
+interface MainButton {
   readonly label: string;
-  /** It leads past something that the reader was asked to do. */
+  /** Set if the button skips something that the learner was asked to do. */
   readonly skips?: true;
 }
 
-function onward(
-  tongue: LessonTongue,
+function mainButtonOf(
+  context: LessonTextContext,
   player: Player,
-  progress: Progress,
+  progress: LessonProgress,
   scenario: Scenario,
-): Onward {
-  const { says, words } = tongue;
+): MainButton {
+  const { says: text, words } = context;
   const { lesson, phase, chosen } = progress;
   const step = stepOf(progress);
-  if (!lesson || !step || progress.unplayable) return { label: says.lesson.leave };
-  if (phase === 'playing') return { label: says.lesson.skip, skips: true };
+  if (!lesson || !step || progress.unplayable) return { label: text.lesson.leave };
+  if (phase === 'playing') return { label: text.lesson.skip, skips: true };
   if (phase === 'waiting') {
-    if (step.bet && chosen === null) return { label: says.bet.justShow, skips: true };
-    return { label: step.gate ? gateText(tongue, scenario, step) : says.bet.show };
+    if (step.bet && chosen === null) return { label: text.bet.justShow, skips: true };
+    return { label: step.gate ? gateText(context, scenario, step) : text.bet.show };
   }
-  if (step.exercise && !isDone(progress)) return { label: says.lesson.skipTask, skips: true };
+  if (step.exercise && !isDone(progress)) return { label: text.lesson.skipTask, skips: true };
   const next = player.beside(1);
-  if (next) return { label: next.lesson === lesson ? words.buttons.next : says.lesson.next };
-  if (closingPanel(lesson, progress.talk) === 'recap') return { label: says.recap.title };
-  return { label: builtInLesson(lesson.id) === lesson ? says.lesson.toCard : says.lesson.finish };
+  if (next) return { label: next.lesson === lesson ? words.buttons.next : text.lesson.next };
+  if (closingPanel(lesson, progress.talk) === 'recap') return { label: text.recap.title };
+  return { label: builtInLesson(lesson.id) === lesson ? text.lesson.toCard : text.lesson.finish };
 }
 
 export function LessonBar() {
-  const tongue = useLessonTongue();
+  const context = useLessonTextContext();
   const player = usePlayer();
   const progress = useProgress();
   const actions = useActions();
@@ -51,30 +51,30 @@ export function LessonBar() {
   const isFree = useApp((state) => state.stopAt === null);
   const button = useRef<HTMLButtonElement>(null);
   const { lesson, scenes, phase } = progress;
-  // What had the focus is gone with its step, or with the panel that began the lesson.
+  // If the focused element was removed with its step or panel, focus the main button.
   useEffect(() => {
     if (document.activeElement === document.body) button.current?.focus({ preventScroll: true });
   });
-  useSubject(tongue && lesson && `${titleOf(tongue, lesson)} (${progress.step + 1})`);
-  if (!tongue) return <footer className="bar" />;
-  const { words, says } = tongue;
+  useSubject(context && lesson && `${titleOf(context, lesson)} (${progress.step + 1})`);
+  if (!context) return <footer className="bar" />;
+  const { words, says: text } = context;
   const parts = [...new Set(scenes.map(({ part }) => part))];
   const part = scenes[progress.step]?.part;
   const tasks = lesson?.steps.filter(({ exercise }) => exercise) ?? [];
   const task = tasks.indexOf(stepOf(progress)!) + 1;
-  // A talk goes through several lessons, and leaves parts of them out.
+  // A talk spans several lessons and skips some steps, so it counts its own stops.
   const stops = stopsOf(progress.talk);
   const stop = stops.findIndex((one) => one.lesson === lesson && one.step === progress.step);
-  // A phone has room for the term of a title, not for its gloss.
-  const [term, gloss] = lesson ? titleOf(tongue, lesson).split(/(?=: )(.*)/s) : [];
-  const { label, skips } = onward(tongue, player, progress, scenario);
+  // Split the title at the colon; phones show only the first part.
+  const [term, gloss] = lesson ? titleOf(context, lesson).split(/(?=: )(.*)/s) : [];
+  const { label, skips } = mainButtonOf(context, player, progress, scenario);
   return (
     <footer className="bar lesson-bar" aria-label={words.bar.label} data-free={isFree}>
       {lesson && part && (
         <>
           <button type="button" className="tool lesson-back" onClick={() => player.back()}>
             <ToolIcon kind="onward" />
-            <span>{says.lesson.back}</span>
+            <span>{text.lesson.back}</span>
           </button>
           <button type="button" className="lesson-where" onClick={() => actions.openPanel('parts')}>
             <b>
@@ -82,11 +82,11 @@ export function LessonBar() {
               <span className="only-wide">{gloss}</span>
             </b>{' '}
             <span>
-              {says.lesson.parts[part]}
+              {text.lesson.parts[part]}
               {task > 0 && tasks.length > 1 && ` ${task}`} ·{' '}
               {stop < 0
-                ? says.lesson.where({ n: parts.indexOf(part) + 1, of: parts.length })
-                : says.lesson.where({ n: stop + 1, of: stops.length })}
+                ? text.lesson.where({ n: parts.indexOf(part) + 1, of: parts.length })
+                : text.lesson.where({ n: stop + 1, of: stops.length })}
             </span>
           </button>
           {(isFree || phase === 'playing') && <PlayTool />}
@@ -97,7 +97,7 @@ export function LessonBar() {
         ref={button}
         type="button"
         className={skips ? 'button quiet lesson-on' : 'button lesson-on'}
-        // The second press of a double click would skip what the first began.
+        // Ignore the second click of a double click, which would skip what the first click started.
         onClick={({ detail }) => (detail < 2 || !skips) && player.on()}
       >
         {label}
@@ -106,7 +106,13 @@ export function LessonBar() {
   );
 }
 
-function TaskTools({ progress, words }: { progress: Progress; words: LessonTongue['words'] }) {
+function TaskTools({
+  progress,
+  words,
+}: {
+  progress: LessonProgress;
+  words: LessonTextContext['words'];
+}) {
   const actions = useActions();
   const isBroken = useApp(({ slice }) => anyBroken(slice));
   const isChanged = useApp(({ changes }) => changes.done.length > 0);

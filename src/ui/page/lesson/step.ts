@@ -1,17 +1,17 @@
-/** What the parts of a step are given. */
+/** Props shared by the components of a lesson step. */
 import { useEffect, useRef } from 'react';
 import type { RefObject } from 'react';
 import type { Lesson, LessonStep } from '../../../engine/index.ts';
-import type { Progress } from '../../../store/lesson/progress.ts';
-import type { Spoken } from '../../panels/learn/kit.ts';
+import type { LessonProgress } from '../../../store/lesson/progress.ts';
+import type { LessonTextProps } from '../../panels/learn/kit.ts';
 
-export interface StepProps extends Spoken {
-  readonly progress: Progress;
+export interface StepProps extends LessonTextProps {
+  readonly progress: LessonProgress;
   readonly lesson: Lesson;
   readonly step: LessonStep;
 }
 
-/** Takes the focus as it appears: Tab leads to its controls, and Enter stays the one button's. */
+/** Focuses the element on mount, so that Tab reaches its controls while Enter still triggers the main button. */
 export function useEntry<Part extends HTMLElement>(): RefObject<Part | null> {
   const entry = useRef<Part>(null);
   useEffect(() => entry.current?.focus({ preventScroll: true }), []);

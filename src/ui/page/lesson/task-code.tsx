@@ -1,26 +1,26 @@
-/** In a talk a task stands on the wall as a QR code: pairs solve it on their own phones. */
+/** In a talk, shows an exercise's link as a QR code, so that the audience can solve it on their phones. */
 import { useMemo } from 'react';
 import { fragmentOf } from '../../../store/lesson/links.ts';
-import { loadShare } from '../../../words/load-share.ts';
-import { useLate } from '../../base/late.ts';
+import { loadShare } from '../../../i18n/load-share.ts';
+import { useLazy } from '../../base/lazy.ts';
 import { useProgress } from '../../panels/learn/kit.ts';
-import type { Spoken } from '../../panels/learn/kit.ts';
+import type { LessonTextProps } from '../../panels/learn/kit.ts';
 import { isLocalOnly, usePageAddress } from '../../panels/share/page-address.ts';
-import { pictureOf } from '../../panels/share/share-qr.tsx';
+import { qrDataUrl } from '../../panels/share/share-qr.tsx';
 
-export function TaskCode({ tongue }: Spoken) {
+export function TaskCode({ tongue: context }: LessonTextProps) {
   const { lesson, step } = useProgress();
   const address = usePageAddress();
-  const warning = useLate(isLocalOnly(address) ? loadShare : null)?.reach.notOnPhones;
+  const warning = useLazy(isLocalOnly(address) ? loadShare : null)?.reach.notOnPhones;
   const code = useMemo(
-    () => lesson && pictureOf(`${address.url}#${fragmentOf({ lesson, step })}`),
+    () => lesson && qrDataUrl(`${address.url}#${fragmentOf({ lesson, step })}`),
     [address, lesson, step],
   );
   return (
     code && (
       <figure className="lesson-code only-wide">
         <img src={code} alt="" />
-        <figcaption>{warning ?? tongue.says.task.scan}</figcaption>
+        <figcaption>{warning ?? context.says.task.scan}</figcaption>
       </figure>
     )
   );

@@ -1,10 +1,10 @@
-/** Keys of a lesson: Enter is the one button, a digit bets, and a clicker leads on and back. */
+/** Lesson shortcuts: Enter presses the main button, digits choose an option, and the presentation remote steps. */
 import { useEffect } from 'react';
 import { stepOf } from '../../../store/lesson/progress.ts';
 import { useShell } from '../../base/context.ts';
 import { usePlayer } from '../../panels/learn/kit.ts';
 
-/** They have a use of their own for Enter. */
+/** Elements that handle Enter themselves. */
 const CONTROLS = 'button, a, input, select, summary, [role=button], [tabindex="0"]';
 
 export function useLessonKeys(): void {
@@ -19,13 +19,13 @@ export function useLessonKeys(): void {
       const isBet = stepOf(progress)?.bet !== undefined && progress.phase === 'waiting';
       const on = (kinds: string): boolean => target instanceof Element && !!target.closest(kinds);
       if (isBet && singleKeys && /^[1-9]$/.test(key)) player.choose(Number(key) - 1);
-      // An option that is chosen already has nothing more to do with it.
+      // Enter on the already selected option also advances the lesson.
       else if (key === 'Enter' && (!on(CONTROLS) || on('.lesson-options [aria-pressed=true]')))
         player.on();
       else return;
       event.preventDefault();
     };
-    // Before the page's own keys, to which digits are cuts.
+    // Capture phase, to run before the page's own shortcuts, where digits cut links.
     document.addEventListener('keydown', onKeyDown, true);
     screen.setState({ leader: (direction) => (direction > 0 ? player.on() : player.back()) });
     return () => {

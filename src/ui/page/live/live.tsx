@@ -1,8 +1,8 @@
-/** What a screen reader hears beside the caption: who was cut off, and that it was repaired. */
+/** Live region that announces partitions and repairs to screen readers, in addition to the caption. */
 import type { State } from '../../../store/state/state.ts';
-import type { Messages } from '../../../words/en.ts';
-import { placeName } from '../../../words/names.ts';
-import { cutOffName, strandedText } from '../../told/caption-text.ts';
+import type { Messages } from '../../../i18n/en.ts';
+import { placeName } from '../../../i18n/names.ts';
+import { cutOffName, strandedText } from '../../text/caption-text.ts';
 import { useApp, useShell } from '../../base/context.ts';
 import { useFlowCaption } from '../caption/use-flow-caption.ts';
 
@@ -13,7 +13,7 @@ export function Live() {
   return <output className="sr-only">{text}</output>;
 }
 
-/** The state of the network in one or two sentences; empty while everything is joined. */
+/** Describes the network in one or two sentences. Empty if no link is cut. */
 export function liveText(words: Messages, state: State): string {
   const { slice } = state;
   const cables = Object.keys(slice.cuts).length;

@@ -1,10 +1,10 @@
 /** The tags beside signs: each host's part of a sum, keys below zero, open calls, circuit breakers, money in flight. */
-import { lookedAt } from '../../../store/run/looked.ts';
-import type { Slice } from '../../../store/state/state.ts';
-import { count, rupees } from '../../../words/format.ts';
+import { focusOf } from '../../../store/run/focus.ts';
+import type { RunSummary } from '../../../store/state/state.ts';
+import { count, rupees } from '../../../i18n/format.ts';
 import { LONG_QUEUE } from '../../map/map-crowd.tsx';
 import type { Tone } from '../../map/map-crowd.tsx';
-import type { FlowWords } from '../../told/flow-text.ts';
+import type { FlowWords } from '../../text/flow-text.ts';
 
 export interface DataTag {
   readonly id: string;
@@ -21,9 +21,9 @@ const signed = (amount: number, isMoney: boolean): string =>
 /** The value that the confirmed writes lead to, term by term; null: there are none. */
 export function sumText(
   { words, scenario }: FlowWords,
-  { contributions = {} }: Slice,
+  { contributions = {} }: RunSummary,
 ): string | null {
-  const { settings, key, kept } = lookedAt(scenario);
+  const { settings, key, kept } = focusOf(scenario);
   const first = settings.initial[key] ?? 0;
   const parts = Object.values(contributions);
   if (parts.length === 0) return null;
@@ -42,7 +42,10 @@ const tag = (id: string, host: string, tone: Tone, full: string, text = full): D
   text,
 });
 
-function linkTags({ says, scenario: { services, hosts } }: FlowWords, { flows }: Slice): DataTag[] {
+function linkTags(
+  { says, scenario: { services, hosts } }: FlowWords,
+  { flows }: RunSummary,
+): DataTag[] {
   const links = flows?.links.toSorted((a, b) => b.overdue - a.overdue) ?? [];
   return links.flatMap(({ caller, callee, overdue, breaker }) => {
     const theirs = services[callee]?.hosts ?? [];
@@ -62,7 +65,7 @@ function linkTags({ says, scenario: { services, hosts } }: FlowWords, { flows }:
   });
 }
 
-function queueTags({ says, scenario }: FlowWords, { meters }: Slice): DataTag[] {
+function queueTags({ says, scenario }: FlowWords, { meters }: RunSummary): DataTag[] {
   return scenario.hosts.flatMap(({ id }, index) => {
     const length = meters.queues[index] ?? 0;
     return length >= LONG_QUEUE ? [tag(`queue ${id}`, id, 'bad', says.map.queue(length))] : [];
@@ -72,7 +75,7 @@ function queueTags({ says, scenario }: FlowWords, { meters }: Slice): DataTag[] 
 /** How each callee's account has changed, and what is on no account. */
 function moneyTags(
   { says, scenario }: FlowWords,
-  { flows, leader, serviceSigns = {} }: Slice,
+  { flows, leader, serviceSigns = {} }: RunSummary,
 ): DataTag[] {
   if (!flows) return [];
   const tags = new Map<string, DataTag>();
@@ -92,8 +95,8 @@ function moneyTags(
   return [...tags.values()];
 }
 
-function sumTags({ says: { map }, scenario }: FlowWords, slice: Slice): DataTag[] {
-  const { kept, key, isBehindFlows } = lookedAt(scenario);
+function sumTags({ says: { map }, scenario }: FlowWords, slice: RunSummary): DataTag[] {
+  const { kept, key, isBehindFlows } = focusOf(scenario);
   const isMoney = kept === 'rupees';
   const { belowZero = {}, contributions = {}, lacking = {} } = slice;
   return [
@@ -127,8 +130,8 @@ function sumTags({ says: { map }, scenario }: FlowWords, slice: Slice): DataTag[
 }
 
 /** The most important first: one that finds no free place is left out. */
-export function dataTags(speech: FlowWords, slice: Slice, isSmall: boolean): DataTag[] {
-  const queues = isSmall && lookedAt(speech.scenario).isFlow ? queueTags(speech, slice) : [];
+export function dataTags(speech: FlowWords, slice: RunSummary, isSmall: boolean): DataTag[] {
+  const queues = isSmall && focusOf(speech.scenario).isFlow ? queueTags(speech, slice) : [];
   const [first, second, ...others] = linkTags(speech, slice);
   return [
     first,

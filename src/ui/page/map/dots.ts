@@ -1,12 +1,12 @@
-/** A frame's messages as the dots the painter draws. Runs once per frame, so it allocates little. */
+/** Converts a frame's messages into dots for the painter. Runs every frame, so it allocates little. */
 import type { OperationRecord, Scenario } from '../../../engine/index.ts';
-import type { DotModel } from '../../../view/map-model.ts';
-import type { Messages } from '../../../words/en.ts';
-import { MESSAGE_NAMES } from '../../../words/message-names.ts';
+import type { DotModel } from '../../../render/map-model.ts';
+import type { Messages } from '../../../i18n/en.ts';
+import { MESSAGE_NAMES } from '../../../i18n/message-names.ts';
 import type { FlightFrame, Frame } from '../../../store/state/app.ts';
-import { amountAsked } from '../../told/phone-text.ts';
+import { amountAsked } from '../../text/phone-text.ts';
 
-/** From this speed up heartbeats and crowd are only noise. */
+/** At this speed and above, heartbeats and background traffic are not drawn. */
 const BACKGROUND_UNTIL = 1;
 
 const SHAPES = {
@@ -24,13 +24,13 @@ export interface DotsInput {
   readonly operations: ReadonlyMap<number, OperationRecord>;
   readonly words: Messages;
   readonly factor: number;
-  /** Messages carry their protocol's names. */
+  /** If true, messages are labelled with their protocol names. */
   readonly named?: boolean;
-  /** A label in place of the usual one. */
+  /** Returns a custom label for a message, or undefined for the default. */
   readonly said?: (flight: FlightFrame) => string | undefined;
 }
 
-/** One label per fan-out: the first message of each operation and kind carries it. */
+/** Only the first message of each operation and class gets a label, so a fan-out has just one. */
 export function dotsOf({
   frame,
   scenario,
@@ -38,7 +38,7 @@ export function dotsOf({
   words,
   factor,
   named,
-  said,
+  said: customLabel,
 }: DotsInput): DotModel[] {
   const labelled = new Set<string>();
   const dots: DotModel[] = [];
@@ -48,16 +48,16 @@ export function dotsOf({
     if (!at) continue;
     let label: string | null = null;
     if (flight.weight === 'hero' && !flight.died) {
-      const own = said?.(flight);
+      const own = customLabel?.(flight);
       const fan = `${flight.serves}/${own ?? flight.messageClass}`;
       if (!labelled.has(fan)) {
         labelled.add(fan);
-        // A read that a replica sends is the protocol's, whatever the user asked for.
+        // A read request from a replica belongs to the protocol, so it does not get the user's operation as label.
         const isOwn = !named || flight.kind !== 'read-request';
         label = own ?? (isOwn ? labelOf(flight, operations.get(flight.serves), words) : null);
       }
     }
-    // What the user asked for is said in plain words instead.
+    // A message that has a plain-language label does not get a protocol name too.
     const name = named && label === null ? MESSAGE_NAMES[flight.kind] : undefined;
     dots.push({
       id: flight.id,

@@ -1,7 +1,7 @@
 /** Lines for what is too quick or too still to be seen as messages: the last second's requests, and open calls. */
-import type { Point } from '../../../view/geometry.ts';
-import type { MapLayout } from '../../../view/layout.ts';
-import { lookedAt } from '../../../store/run/looked.ts';
+import type { Point } from '../../../render/geometry.ts';
+import type { MapLayout } from '../../../render/layout.ts';
+import { focusOf } from '../../../store/run/focus.ts';
 import { useApp } from '../../base/context.ts';
 
 const line = (from: Point | undefined, to: Point | undefined): string =>
@@ -18,7 +18,7 @@ export function FlowLines(props: {
   const scenario = useApp((state) => state.scenario);
   const flows = useApp(({ slice }) => slice.flows);
   const leader = useApp(({ slice }) => slice.leader);
-  if (!flows || !lookedAt(scenario).isFlow) return null;
+  if (!flows || !focusOf(scenario).isFlow) return null;
   const nodeOf = (host: string | null | undefined): Point | undefined =>
     layout.nodes[host ?? ''] ??
     layout.nodes[scenario.hosts.find(({ id }) => id === host)?.site ?? ''];

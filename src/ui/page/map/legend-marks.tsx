@@ -1,28 +1,32 @@
-/** A sample of each mark, on a stage of its own. */
+/** Draws a sample of each map symbol on its own miniature map. */
 import { useEffect, useId, useRef } from 'react';
 import type { ReactNode } from 'react';
 import { MUMBAI } from '../../../atlas/mumbai.ts';
-import { pathOf } from '../../../view/geometry.ts';
-import { layOut, tagHeight, tagWidth } from '../../../view/layout.ts';
-import type { MapLayout } from '../../../view/layout.ts';
-import type { DotModel, Lamp as LampState, SignModel } from '../../../view/map-model.ts';
-import { paintMessages, routesOf } from '../../../view/paint.ts';
-import { measuresOf, placeSign, signSize } from '../../../view/sign-box.ts';
-import { chevron, stopMark, straightWay, wavePath } from '../../../view/strained.ts';
-import type { Messages } from '../../../words/en.ts';
-import { rupees } from '../../../words/format.ts';
-import type { LegendMessages } from '../../../words/legend/en.ts';
-import { personInitial, placeName } from '../../../words/names.ts';
-import { useWords } from '../../base/context.ts';
+import { pathOf } from '../../../render/geometry.ts';
+import { layOut, tagHeight, tagWidth } from '../../../render/layout.ts';
+import type { MapLayout } from '../../../render/layout.ts';
+import type {
+  DotModel,
+  ReplicaLampState as LampState,
+  SignModel,
+} from '../../../render/map-model.ts';
+import { paintMessages, routesOf } from '../../../render/paint.ts';
+import { signMeasures, placeSign, signSize } from '../../../render/sign-box.ts';
+import { chevron, stopMark, straightCurve, wavePath } from '../../../render/fault-marks.ts';
+import type { Messages } from '../../../i18n/en.ts';
+import { rupees } from '../../../i18n/format.ts';
+import type { LegendMessages } from '../../../i18n/legend/en.ts';
+import { personInitial, placeName } from '../../../i18n/names.ts';
+import { useMessages } from '../../base/context.ts';
 import { MapCables } from '../../map/map-cables.tsx';
 import { ClientMarks, QueueTag, TextTag, queueSize, tagSize } from '../../map/map-crowd.tsx';
 import type { Tone } from '../../map/map-crowd.tsx';
 import { MapPatterns } from '../../map/map-land.tsx';
 import { MapPeople } from '../../map/map-people.tsx';
 import { MapCounter, Swatch } from '../../map/map-plates.tsx';
-import { Board, Lamp, LeaderTag, MapNodes } from '../../map/map-signs.tsx';
+import { SignBoard, StatusLamp, LeaderTag, MapNodes } from '../../map/map-signs.tsx';
 import { readPalette } from '../../map/palette.ts';
-import '../../panels/break/map-marks.css';
+import '../../panels/faults/map-marks.css';
 
 type Mark = keyof LegendMessages['marks'];
 
@@ -69,14 +73,14 @@ const [FROM, TO] = [
   { ...MIDDLE, x: 10 },
   { ...MIDDLE, x: WIDTH - 10 },
 ];
-const WAY = straightWay(FROM, TO);
+const SAMPLE_CABLE = straightCurve(FROM, TO);
 const NO_MAP = { ...MUMBAI, hosts: {}, clients: {}, rings: [], lakes: [] };
-const STAGE: MapLayout = {
+const SAMPLE_LAYOUT: MapLayout = {
   ...layOut(NO_MAP, { width: WIDTH, height: HEIGHT }, [], 'phone'),
   unit: UNIT,
   cableWidth: 3,
   nodes: { a: FROM, b: TO },
-  cables: [WAY],
+  cables: [SAMPLE_CABLE],
 };
 const NONE = new Set<string>();
 
@@ -100,22 +104,24 @@ function sign(words: Messages, stale: boolean, amount = 600): ReactNode {
     corner,
     { side: 'south', dx: 0, dy: 0 },
     unit,
-    STAGE,
-    measuresOf('phone', false),
+    SAMPLE_LAYOUT,
+    signMeasures('phone', false),
   );
-  return <Board box={{ ...box, flag: box.rect }} sign={model} layout={{ ...STAGE, unit }} />;
+  return (
+    <SignBoard box={{ ...box, flag: box.rect }} sign={model} layout={{ ...SAMPLE_LAYOUT, unit }} />
+  );
 }
 
 const lamp = (state: LampState): ReactNode => (
   <g className="map-sign" data-lamp={state}>
     <rect className="map-flap" width={WIDTH} height={HEIGHT} />
-    <Lamp {...MIDDLE} unit={1.2 * UNIT} lamp={state} />
+    <StatusLamp {...MIDDLE} unit={1.2 * UNIT} lamp={state} />
   </g>
 );
 
 const cable = (state: 'normal' | 'cut', strain = ''): ReactNode => (
   <MapCables
-    layout={STAGE}
+    layout={SAMPLE_LAYOUT}
     cables={[{ fibre: '', name: '', label: '', state, where: 500, strain }]}
     marks={new Map()}
     deaths={NONE}
@@ -131,7 +137,12 @@ const centred = ({ width, height }: { width: number; height: number }) => ({
 });
 
 const tag = (text: string, tone: Tone): ReactNode => (
-  <TextTag layout={STAGE} rect={centred(tagSize(STAGE, text))} text={text} tone={tone} />
+  <TextTag
+    layout={SAMPLE_LAYOUT}
+    rect={centred(tagSize(SAMPLE_LAYOUT, text))}
+    text={text}
+    tone={tone}
+  />
 );
 
 function sample(mark: Mark, words: Messages, ids: string): ReactNode {
@@ -154,7 +165,7 @@ function sample(mark: Mark, words: Messages, ids: string): ReactNode {
       return (
         <path
           className={`map-lines-${mark}`}
-          d={pathOf(WAY.points)}
+          d={pathOf(SAMPLE_CABLE.points)}
           strokeWidth={mark === 'calls' ? 5 : 1.5}
         />
       );
@@ -165,21 +176,42 @@ function sample(mark: Mark, words: Messages, ids: string): ReactNode {
     case 'crashed':
       return lamp(mark);
     case 'leader': {
-      const flag = centred({ width: tagWidth(STAGE, words.map.leader), height: tagHeight(STAGE) });
+      const flag = centred({
+        width: tagWidth(SAMPLE_LAYOUT, words.map.leader),
+        height: tagHeight(SAMPLE_LAYOUT),
+      });
       return (
-        <LeaderTag layout={STAGE} box={{ host: '', rect: flag, flag }} text={words.map.leader} />
+        <LeaderTag
+          layout={SAMPLE_LAYOUT}
+          box={{ host: '', rect: flag, flag }}
+          text={words.map.leader}
+        />
       );
     }
     case 'queue':
-      return <QueueTag layout={STAGE} rect={centred(queueSize(STAGE, '00'))} length={5} text="5" />;
+      return (
+        <QueueTag
+          layout={SAMPLE_LAYOUT}
+          rect={centred(queueSize(SAMPLE_LAYOUT, '00'))}
+          length={5}
+          text="5"
+        />
+      );
     case 'counter': {
       const counter = { host: '', have: 2, of: 3, text: '' };
       return (
-        <MapCounter layout={STAGE} counter={counter} rect={centred({ width: 64, height: 24 })} />
+        <MapCounter
+          layout={SAMPLE_LAYOUT}
+          counter={counter}
+          rect={centred({ width: 64, height: 24 })}
+        />
       );
     }
     case 'person': {
-      const layout = { ...STAGE, people: [{ client: '', foot: { x: 20, y: 28 }, pin: MIDDLE }] };
+      const layout = {
+        ...SAMPLE_LAYOUT,
+        people: [{ client: '', foot: { x: 20, y: 28 }, pin: MIDDLE }],
+      };
       const person = {
         client: '',
         initial: personInitial(words, 'asha'),
@@ -197,7 +229,7 @@ function sample(mark: Mark, words: Messages, ids: string): ReactNode {
     case 'sides':
       return (
         <>
-          <MapPatterns layout={STAGE} ids={ids} />
+          <MapPatterns layout={SAMPLE_LAYOUT} ids={ids} />
           {([1, 2, 3] as const).map((pattern) => (
             <Swatch
               key={pattern}
@@ -219,7 +251,7 @@ function onCable(mark: CableMark): ReactNode {
       return (
         <>
           {cable('normal')}
-          <MapNodes layout={STAGE} dimmed={NONE} />
+          <MapNodes layout={SAMPLE_LAYOUT} dimmed={NONE} />
         </>
       );
     case 'cut':
@@ -230,8 +262,12 @@ function onCable(mark: CableMark): ReactNode {
     case 'storm':
       return (
         <g className="map-storm">
-          <path className="map-storm-area" d={pathOf(WAY.points)} strokeWidth={HEIGHT} />
-          <path className="map-storm-wave" d={wavePath(WAY, UNIT)} strokeWidth={STAGE.cableWidth} />
+          <path className="map-storm-area" d={pathOf(SAMPLE_CABLE.points)} strokeWidth={HEIGHT} />
+          <path
+            className="map-storm-wave"
+            d={wavePath(SAMPLE_CABLE, UNIT)}
+            strokeWidth={SAMPLE_LAYOUT.cableWidth}
+          />
         </g>
       );
     case 'one-way':
@@ -242,13 +278,16 @@ function onCable(mark: CableMark): ReactNode {
           {mark === 'one-way' ? (
             <path
               className="map-chevron"
-              d={chevron(WAY, 400, 'b', UNIT) + chevron(WAY, 600, 'b', UNIT)}
+              d={chevron(SAMPLE_CABLE, 400, 'b', UNIT) + chevron(SAMPLE_CABLE, 600, 'b', UNIT)}
               strokeWidth={3}
             />
           ) : (
             <path
               className="map-stop"
-              d={stopMark(WAY, 300, 'block', UNIT) + stopMark(WAY, 700, 'hold', UNIT)}
+              d={
+                stopMark(SAMPLE_CABLE, 300, 'block', UNIT) +
+                stopMark(SAMPLE_CABLE, 700, 'hold', UNIT)
+              }
               strokeWidth={3}
             />
           )}
@@ -288,13 +327,20 @@ function Message({ shape, died }: Pick<DotModel, 'shape' | 'died'>) {
     };
     const frame = { dots: [dot], deaths: died ? [{ dot, opacity: 1 }] : [] };
     ctx.setTransform(2, 0, 0, 2, 0, 0);
-    paintMessages(ctx, STAGE, routesOf(STAGE), frame, readPalette(canvas.current), false);
+    paintMessages(
+      ctx,
+      SAMPLE_LAYOUT,
+      routesOf(SAMPLE_LAYOUT),
+      frame,
+      readPalette(canvas.current),
+      false,
+    );
   }, [shape, died]);
   return <canvas ref={canvas} className="map-layer" width={2 * WIDTH} height={2 * HEIGHT} />;
 }
 
 export function LegendMark({ mark }: { readonly mark: Mark }) {
-  const words = useWords();
+  const words = useMessages();
   const ids = useId();
   const shape = SHAPES[mark];
   return (

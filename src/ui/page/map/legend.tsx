@@ -1,13 +1,13 @@
-/** The legend: every mark of the map, drawn by the code that draws it there. */
+/** The legend: every map symbol, drawn by the same code as on the map. */
 import { useEffect, useId, useRef } from 'react';
 import type { RefObject } from 'react';
-import type { LegendMessages } from '../../../words/legend/en.ts';
-import { useWords } from '../../base/context.ts';
+import type { LegendMessages } from '../../../i18n/legend/en.ts';
+import { useMessages } from '../../base/context.ts';
 import { ToolIcon } from '../../base/icons/icons.tsx';
 import { LegendMark, MARK_GROUPS } from './legend-marks.tsx';
 import './legend.css';
 
-export { loadLegendWords } from '../../../words/load-legend.ts';
+export { loadLegendWords } from '../../../i18n/load-legend.ts';
 
 interface LegendProps {
   readonly says: LegendMessages;
@@ -15,9 +15,9 @@ interface LegendProps {
   readonly onClose: () => void;
 }
 
-/** Not modal: the run goes on beside it. Escape, a press elsewhere or focus elsewhere closes it. */
-export function Legend({ says, opener, onClose }: LegendProps) {
-  const words = useWords();
+/** A non-modal dialog; the run continues beside it. Closes on Escape, or on a press or focus outside it. */
+export function Legend({ says: text, opener, onClose }: LegendProps) {
+  const words = useMessages();
   const id = useId();
   const card = useRef<HTMLDialogElement>(null);
   const close = (): void => {
@@ -46,19 +46,19 @@ export function Legend({ says, opener, onClose }: LegendProps) {
     <dialog open ref={card} className="legend" aria-labelledby={id} tabIndex={-1}>
       <header role="none">
         <h2 id={id}>{words.map.legend}</h2>
-        <button type="button" aria-label={says.close} onClick={close}>
+        <button type="button" aria-label={text.close} onClick={close}>
           <ToolIcon kind="close" />
         </button>
       </header>
       <div className="legend-groups">
         {MARK_GROUPS.map(([group, marks]) => (
           <div key={group}>
-            <h3>{says.groups[group]}</h3>
+            <h3>{text.groups[group]}</h3>
             <ul>
               {marks.map((mark) => (
                 <li key={mark}>
                   <LegendMark mark={mark} />
-                  {says.marks[mark]}
+                  {text.marks[mark]}
                 </li>
               ))}
             </ul>

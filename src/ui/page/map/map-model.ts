@@ -1,40 +1,46 @@
-/** The map's model: what the slice and the replicas say, in words. */
+/** Builds the map's view model, including its text, from the run summary and the replicas. */
 import type { Scenario } from '../../../engine/index.ts';
 import type { ReplicaFrame } from '../../../store/state/app.ts';
-import { lookedAt } from '../../../store/run/looked.ts';
+import { focusOf } from '../../../store/run/focus.ts';
 import { groupsOf, mainService, votesOf } from '../../../store/run/groups.ts';
 import { OPENING_LEADER } from '../../../store/opening/opening.ts';
 import type { Beat, Group, State } from '../../../store/state/state.ts';
-import type { PreviewGroup } from '../../../view/groups.ts';
-import type { CableModel, ChipModel, Lamp, MapModel, SignModel } from '../../../view/map-model.ts';
-import { textWidth } from '../../../view/text-width.ts';
-import type { Messages } from '../../../words/en.ts';
-import { kilometres } from '../../../words/format.ts';
+import type { PreviewGroup } from '../../../render/groups.ts';
+import type {
+  CableModel,
+  ChipModel,
+  ReplicaLampState,
+  MapModel,
+  SignModel,
+} from '../../../render/map-model.ts';
+import { textWidth } from '../../../render/text-width.ts';
+import type { Messages } from '../../../i18n/en.ts';
+import { kilometres } from '../../../i18n/format.ts';
 import {
   fibreName,
   personInitial,
   personName,
   placeName,
   shortPlaceName,
-} from '../../../words/names.ts';
-import { shownText, signText } from '../../base/shown-text.ts';
+} from '../../../i18n/names.ts';
+import { displayValueText, signText } from '../../base/value-text.ts';
 import type { SignedAtlas } from '../../map/use-atlas.ts';
-import { sideName } from '../../told/sides.ts';
-import { slotsOf } from '../../told/slots.ts';
-import { whereIs } from '../../told/where.ts';
+import { sideName } from '../../text/sides.ts';
+import { slotsOf } from '../../text/slots.ts';
+import { whereIs } from '../../text/client-location.ts';
 
 export type MapState = Pick<
   State,
   'scenario' | 'slice' | 'beat' | 'asked' | 'facts' | 'notice' | 'mode' | 'replaying'
 > & {
-  /** A lesson's bet is open or comes next: the map must not say who refuses. */
+  /** True if a lesson's prediction is open or upcoming, so the map must not reveal which replicas refuse. */
   readonly betting?: boolean;
 };
 
-/** More pins than this would cover the map. */
-const MOST_PEOPLE = 8;
+/** Maximum number of client pins; more would cover the map. */
+const MAX_PINS = 8;
 
-/** `replicas` in slot order, empty before the first frame; `short`: the signs show short names. */
+/** `replicas` is in slot order, and empty before the first frame. `short` selects short place names. */
 export function mapModel(
   words: Messages,
   state: MapState,
@@ -43,13 +49,13 @@ export function mapModel(
   { gather, far }: Pick<SignedAtlas, 'gather' | 'far'> = {},
   byKind = (sign: SignModel): SignModel => sign,
 ): MapModel {
-  // A sign that would have to guess its number is not hung yet; once it is, it does not flip.
-  const hung =
+  // Omit value labels until their values are known, so that they appear without a flip animation.
+  const visibleSigns =
     state.replaying === 'blank' ? [] : signs(words, state, replicas, short, far).map(byKind);
   return {
-    signs: gather?.(words, hung) ?? hung,
+    signs: gather?.(words, visibleSigns) ?? visibleSigns,
     cables: state.scenario.fibres.map((fibre) => cable(words, state, fibre)),
-    people: state.slice.phones.slice(0, MOST_PEOPLE).map((phone, index) => {
+    people: state.slice.phones.slice(0, MAX_PINS).map((phone, index) => {
       const name = personName(words, phone.client);
       const { movedTo, place } = whereIs(words, state, phone.client);
       return {
@@ -65,10 +71,10 @@ export function mapModel(
   };
 }
 
-/** A sign keeps its size, whatever people write. */
+/** Placeholder that gives a value label a fixed width, whatever text clients write. */
 const SIGN_ROOM = '0'.repeat(6);
 
-/** The opening bets on Asha's payment: until it has ended, the map does not say who must refuse. */
+/** Opening steps that hide refusals, because the user is still to predict the outcome of Asha's payment. */
 const UNTIL_THE_BET: readonly (Beat | null)[] = ['cut', 'parted', 'ask'];
 
 function showsRefusals({ beat, facts, betting }: MapState): boolean {
@@ -78,7 +84,10 @@ function showsRefusals({ beat, facts, betting }: MapState): boolean {
 
 const REFUSALS = { all: 'refusing', writes: 'read-only' } as const;
 
-const lampOf = (replica: ReplicaFrame | undefined, refuses?: keyof typeof REFUSALS): Lamp => {
+const lampOf = (
+  replica: ReplicaFrame | undefined,
+  refuses?: keyof typeof REFUSALS,
+): ReplicaLampState => {
   if (!replica) return 'running';
   if (!replica.up) return 'crashed';
   if (replica.paused) return 'paused';
@@ -94,10 +103,10 @@ function signs(
 ): SignModel[] {
   const { scenario, beat, slice } = state;
   const refusing = showsRefusals(state) ? slice.refusing : undefined;
-  // The opening has not introduced terms.
+  // Omit the Raft term during the opening, which has not introduced terms.
   const leadsIn = (term: number) =>
     beat === null ? words.map.leaderIn({ term }) : words.map.leader;
-  const { service, settings, key } = lookedAt(scenario);
+  const { service, settings, key } = focusOf(scenario);
   const initial = settings.initial[key] ?? null;
   const slots = slotsOf(scenario, service);
   return scenario.hosts.map((host) => {
@@ -116,7 +125,7 @@ function signs(
     const leader = replica
       ? replica.up && replica.role === 'leader'
       : beat === 'hello' && host.id === OPENING_LEADER;
-    const { isDark, said, ...flap } = flapOf(words, slice, {
+    const { isDark, said, ...flap } = signContentOf(words, slice, {
       slot,
       money,
       initial,
@@ -136,7 +145,7 @@ function signs(
       ...(leads !== undefined && { leads }),
       tagRoom: leadsIn(10),
       stale,
-      // Whoever speaks to the page says what they see.
+      // The accessible name uses the visible place name, so that voice control matches it.
       label: words.map.sign({
         place: short ? shortName : name,
         value: said,
@@ -149,7 +158,7 @@ function signs(
   });
 }
 
-interface Copy {
+interface ReplicaValue {
   readonly slot: number;
   readonly money: number | null;
   readonly initial: number | null;
@@ -157,33 +166,33 @@ interface Copy {
   readonly isDown: boolean;
 }
 
-/** What stands on a sign: what its copy holds, or, where people look at it, what they are told. */
-function flapOf(
+/** The content of a value label: the replica's value or, for a public display, the value that viewers see. */
+function signContentOf(
   words: Messages,
   { signs: shown, looks = [] }: MapState['slice'],
-  { slot, money, initial, isKeeper, isDown }: Copy,
+  { slot, money, initial, isKeeper, isDown }: ReplicaValue,
 ): Pick<SignModel, 'value' | 'room' | 'age'> & { readonly isDark: boolean; readonly said: string } {
   const sees = money ?? initial ?? 0;
   const whole = shown?.[slot];
   const amount = whole ? signText(words, whole, sees) : words.map.answer({ amount: sees });
   const look = looks[slot];
-  // One that is down has its cross.
+  // A crashed replica already shows a cross, so it does not get the waiting text.
   const isDark = look === null && !isDown;
   const isAged = looks.some((each) => each?.age !== undefined);
   const age = look?.age === undefined ? '' : words.phone.agoShort({ age: look.age });
-  // A keeper that has none is down, or was told to remove it.
+  // A host that should hold the key but has no value is down, or has deleted it.
   const none = isKeeper ? '—' : words.map.noCopy;
   const held = money === null ? none : amount;
   const value = isDark ? words.map.wait : held;
   const isWord = isDark || (money === null && !isKeeper);
   const room = shown ? SIGN_ROOM : isWord ? amount : undefined;
-  const told = money === null ? value : shownText(words, whole ?? null, sees);
+  const fullText = money === null ? value : displayValueText(words, whole ?? null, sees);
   return {
     value,
     ...(room !== undefined && { room }),
     ...(isAged && { age }),
     isDark,
-    said: [isDark ? value : told, age].filter((part) => part !== '').join(', '),
+    said: [isDark ? value : fullText, age].filter((part) => part !== '').join(', '),
   };
 }
 
@@ -226,7 +235,7 @@ function chips(words: Messages, state: MapState): ChipModel[] {
       pattern: group.pattern,
       name: sideName(words, scenario, [group.name]),
       ...countsOf(words, group),
-      // In the opening it stands still from beat to beat; elsewhere it takes the room that it needs.
+      // In the opening, reserve the widest text so that the label keeps its size between steps.
       room: state.beat === null ? (said ?? { full: '', brief: '' }) : room,
       statement: said,
       hosts: group.hosts,
@@ -234,7 +243,7 @@ function chips(words: Messages, state: MapState): ChipModel[] {
   });
 }
 
-/** Copies of a side; where only some copies vote, these are counted. */
+/** A partition side's replica count, or its voter count if only some replicas vote. */
 function countsOf(
   { map }: Messages,
   { copies, of, deciders, hosts }: Omit<Group, 'statement'>,
@@ -256,7 +265,7 @@ function counter(words: Messages, { slice, beat, facts }: MapState): MapModel['c
   return { host, have, of, text: words.map.gathered({ have, of }) };
 }
 
-/** The sides a stroke would leave, named and marked as they will be. */
+/** The partition sides that a stroke would create, with their eventual names and patterns. */
 export function previewGroups(scenario: Scenario, cut: readonly string[]): PreviewGroup[] {
   return groupsOf(scenario, cut, mainService(scenario).mode).map(({ name, hosts, pattern }) => ({
     name,

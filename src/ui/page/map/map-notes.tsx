@@ -1,19 +1,19 @@
-/** What floats over the map: the legend's button, and which of the data the signs show. */
+/** Overlays on the map: the legend button, and a note on which key the value labels show. */
 import { useCallback, useRef, useState } from 'react';
 import type { Scenario } from '../../../engine/index.ts';
-import { keptBy, lookedAt, sights } from '../../../store/run/looked.ts';
-import type { WordsLanguage } from '../../../words/load.ts';
-import { useActions, useApp, useWords } from '../../base/context.ts';
-import { useLate } from '../../base/late.ts';
+import { valueKindOfKey, focusOf, focusOptions } from '../../../store/run/focus.ts';
+import type { Language } from '../../../i18n/load.ts';
+import { useActions, useApp, useMessages } from '../../base/context.ts';
+import { useLazy } from '../../base/lazy.ts';
 import './map-notes.css';
 
-async function loadLegend(language: WordsLanguage) {
+async function loadLegend(language: Language) {
   const { Legend, loadLegendWords } = await import('./legend.tsx');
   return { Legend, says: await loadLegendWords(language) };
 }
 
 export function LegendButton() {
-  const words = useWords();
+  const words = useMessages();
   const { cannotOpen } = useActions();
   const button = useRef<HTMLButtonElement>(null);
   const [isOpen, setOpen] = useState(false);
@@ -21,7 +21,7 @@ export function LegendButton() {
     setOpen(false);
     cannotOpen();
   }, [cannotOpen]);
-  const part = useLate(isOpen ? loadLegend : null, onMissing);
+  const part = useLazy(isOpen ? loadLegend : null, onMissing);
   return (
     <>
       <button
@@ -41,31 +41,34 @@ export function LegendButton() {
   );
 }
 
-/** How many keys the checker judges along with the one on the signs; banks' signs name their accounts. */
+/**
+ * Number of keys checked, including the key on the value labels. 1 for systems with their own page, whose labels
+ * name their data.
+ */
 function keysJudged(scenario: Scenario): number {
-  const looked = lookedAt(scenario);
-  if (looked.isFlow || looked.addsUp) return 1;
+  const focus = focusOf(scenario);
+  if (focus.isFlow || focus.addsUp) return 1;
   const services =
-    sights(scenario).length > 1 ? [looked.settings] : Object.values(scenario.services);
+    focusOptions(scenario).length > 1 ? [focus.settings] : Object.values(scenario.services);
   return services.flatMap((one) =>
-    Object.keys(one.initial).filter((key) => keptBy(one, key) === looked.kept),
+    Object.keys(one.initial).filter((key) => valueKindOfKey(one, key) === focus.kept),
   ).length;
 }
 
 const loadSum = () => import('./traffic.tsx');
 
-/** Signs have room for one key: where more are judged, the map says so. */
+/** Notes that the value labels show only one key when the checker covers several. */
 export function SignsNote({ short }: { readonly short: boolean }) {
-  const { map } = useWords();
+  const { map } = useMessages();
   const scenario = useApp((state) => state.scenario);
   const of = keysJudged(scenario);
-  const sum = useLate(lookedAt(scenario).addsUp ? loadSum : null);
-  if (sum && lookedAt(scenario).addsUp) return <sum.SumNote />;
+  const sum = useLazy(focusOf(scenario).addsUp ? loadSum : null);
+  if (sum && focusOf(scenario).addsUp) return <sum.SumNote />;
   if (of < 2) return null;
-  const { kept, key } = lookedAt(scenario);
+  const { kept: valueKind, key } = focusOf(scenario);
   const about = {
     of,
-    wallets: kept === 'rupees',
+    wallets: valueKind === 'rupees',
     phones: scenario.clients.some((client) => client.key === key && !client.workload),
   };
   return (

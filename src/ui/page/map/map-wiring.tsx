@@ -1,32 +1,32 @@
-/** Joins the map to the application: model and words in, strokes and taps out as actions. */
+/** Connects the map to the app: passes in the model and messages, and turns gestures into actions. */
 import { useCallback, useEffect, useMemo, useRef } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { Scenario } from '../../../engine/index.ts';
 import type { State } from '../../../store/state/state.ts';
-import type { MapModel, StrokePreview } from '../../../view/map-model.ts';
-import type { Messages } from '../../../words/en.ts';
-import { fibreName, groupName } from '../../../words/names.ts';
+import type { MapModel, StrokePreview } from '../../../render/map-model.ts';
+import type { Messages } from '../../../i18n/en.ts';
+import { fibreName, groupName } from '../../../i18n/names.ts';
 import { MapStage } from '../../map/map-stage.tsx';
 import type { BubblePart } from '../../map/map-plates.tsx';
 import { useMoment } from '../../proof/use-moment.ts';
 import { useApp, useScreen, useShell } from '../../base/context.ts';
-import { useLate } from '../../base/late.ts';
-import { useDiffering } from '../../panels/time/use-differing.ts';
+import { useLazy } from '../../base/lazy.ts';
+import { useDiffering } from '../../panels/timeline/use-differing.ts';
 import { createFrameSource } from './frame-source.ts';
-import { keepInSight } from './keep-in-sight.ts';
+import { autoResetZoom } from './auto-reset-zoom.ts';
 import { mapModel, previewGroups } from './map-model.ts';
 import { LegendButton, SignsNote } from './map-notes.tsx';
-import { steadySlice } from './steady-slice.ts';
-import { useMeasures } from './use-measures.ts';
+import { stableMapSummary } from './stable-summary.ts';
+import { useMapSurroundings } from './use-map-surroundings.ts';
 import { tapsOn } from './taps.ts';
 import { useTethers } from './use-tethers.ts';
 import { useAtlas } from '../../map/use-atlas.ts';
-import { useHandLayers } from './use-hand-layers.ts';
-import type { HandLayers } from './use-hand-layers.ts';
-import { useFlowWords } from '../../told/use-flows.ts';
-import { useReplicas } from '../../told/use-replicas.ts';
+import { useFaultLayers } from './use-fault-layers.ts';
+import type { LoadedFaultLayers } from './use-fault-layers.ts';
+import { useFlowWords } from '../../text/use-flows.ts';
+import { useReplicas } from '../../text/use-replicas.ts';
 
-const loadLook = async () => (await import('../../map/look-here.tsx')).lookAt;
+const loadHighlight = async () => (await import('../../map/look-here.tsx')).highlightSign;
 
 const loadTraffic = () => import('./traffic.tsx');
 
@@ -37,11 +37,11 @@ const hasTraffic = ({ scenario, slice }: State): boolean =>
   scenario.clients.some(({ workload }) => workload) ||
   slice.meters.queues.some((length) => length > 1);
 
-const WIDE_STAGE = { width: 704, height: 624 };
+const WIDE_VIEWPORT = { width: 704, height: 624 };
 
-/** What the map is drawn from: it changes far less often than the store. */
+/** Selects the state that the map renders, which changes far less often than the store. */
 function useMapState() {
-  const steady = useMemo(() => steadySlice(), []);
+  const steady = useMemo(() => stableMapSummary(), []);
   const betSettled = useScreen((all) => all.betSettled);
   return useApp(
     useShallow((all) => ({
@@ -62,7 +62,7 @@ function useMapState() {
   );
 }
 
-/** `of`: whose map it is, where there are several. */
+/** The live map. `of` names its system when several are compared. */
 export function LiveMap({ of }: { readonly of?: string }) {
   const { app, words, screen } = useShell();
   const { actions } = app;
@@ -70,23 +70,23 @@ export function LiveMap({ of }: { readonly of?: string }) {
   const state = useMapState();
   const view = useScreen((all) => all.view);
   const room = useScreen((all) => all.room);
-  useEffect(() => keepInSight(app, screen), [app, screen]);
+  useEffect(() => autoResetZoom(app, screen), [app, screen]);
   const replicas = useReplicas(app);
-  const { phone, tethers, reserved } = useMeasures(place, state.beat);
+  const { phone, tethers, reserved } = useMapSurroundings(place, state.beat);
   const tied = useTethers(place, tethers);
-  const traffic = useLate(useApp(hasTraffic) ? loadTraffic : null);
+  const traffic = useLazy(useApp(hasTraffic) ? loadTraffic : null);
   const atlas = useAtlas(state.scenario);
   const hold = (drawing: boolean): void => {
     screen.setState({ drawing });
     actions.holdFor(drawing);
   };
-  const { hands, want } = useHandLayers(state, replicas, hold, of !== undefined);
+  const { hands: faultLayers, want } = useFaultLayers(state, replicas, hold, of !== undefined);
   const shown = useMoment();
   const differing = useDiffering();
-  const look = useScreen((all) => all.look);
-  const lookAt = useLate(look === null ? null : loadLook);
+  const highlightedHost = useScreen((all) => all.look);
+  const highlight = useLazy(highlightedHost === null ? null : loadHighlight);
   const speech = useFlowWords();
-  const byKind = useLate(speech ? loadServiceSigns : null);
+  const byKind = useLazy(speech ? loadServiceSigns : null);
   const model = useMemo(() => {
     const short = phone || room;
     if (!speech || !byKind) return mapModel(words, state, replicas, short, atlas);
@@ -104,23 +104,23 @@ export function LiveMap({ of }: { readonly of?: string }) {
   return (
     <div className="map-place" ref={place} data-short={phone || undefined}>
       <MapStage
-        model={hands ? ailing(model, hands, state.scenario.fibres) : model}
+        model={faultLayers ? withFaults(model, faultLayers, state.scenario.fibres) : model}
         atlas={atlas}
         label={of === undefined ? label : `${of}: ${label}`}
-        initialSize={WIDE_STAGE}
+        initialSize={WIDE_VIEWPORT}
         view={view}
         room={room && of !== undefined ? 'part' : room}
         onView={(next) => screen.setState({ view: next })}
         wholeMap={words.map.wholeMap}
         seaName={words.map.sea}
-        // A room is shown the light one.
+        // Presenter view forces the light theme, so toggling it must refresh the colours too.
         theme={`${state.theme} ${room}`}
         reducedMotion={state.reducedMotion}
         canDraw={(state.beat === null || state.asked === 'cut') && !state.rewinding}
         ghost={state.asked === 'cut'}
         frameSource={frameSource}
         tetherTo={tied}
-        Traffic={traffic?.Traffic}
+        Traffic={traffic?.MapTraffic}
         reserved={reserved}
         groupsOf={groupsOf}
         bubble={(preview) => bubbleText(words, preview, state.scenario.cuts)}
@@ -130,13 +130,13 @@ export function LiveMap({ of }: { readonly of?: string }) {
           hold(false);
           actions.cut(fibres, where);
         }}
-        layers={hands ?? undefined}
+        layers={faultLayers ?? undefined}
         lit={
           shown?.litBy(shown, app.frame) ??
           differing ??
-          (look === null ? undefined : lookAt?.(look))
+          (highlightedHost === null ? undefined : highlight?.(highlightedHost))
         }
-        {...tapsOn({ app, screen, words, state, hands, want })}
+        {...tapsOn({ app, screen, words, state, hands: faultLayers, want })}
       />
       {state.beat === null && <SignsNote short={phone || room} />}
       {state.beat === null && <LegendButton />}
@@ -144,27 +144,32 @@ export function LiveMap({ of }: { readonly of?: string }) {
   );
 }
 
-/** The model with what hands did to it, in labels and in the look of cables. */
-function ailing(model: MapModel, hands: HandLayers, fibres: Scenario['fibres']): MapModel {
-  const said = (label: string, ails: string): string => (ails === '' ? label : `${label}, ${ails}`);
+/** Adds the injected faults to the model's accessible labels and cable styles. */
+function withFaults(
+  model: MapModel,
+  faultLayers: LoadedFaultLayers,
+  fibres: Scenario['fibres'],
+): MapModel {
+  const withSuffix = (label: string, faults: string): string =>
+    faults === '' ? label : `${label}, ${faults}`;
   return {
     ...model,
     signs: model.signs.map((sign) => ({
       ...sign,
-      label: said(sign.label, hands.ofSign(sign.host)),
+      label: withSuffix(sign.label, faultLayers.ofSign(sign.host)),
     })),
     cables: model.cables.map((cable) => {
       const fibre = fibres.find(({ id }) => id === cable.fibre);
       return {
         ...cable,
-        label: said(cable.label, hands.ofCable(cable.fibre)),
-        ...(fibre && { strain: hands.strainOf(fibre) }),
+        label: withSuffix(cable.label, faultLayers.ofCable(cable.fibre)),
+        ...(fibre && { strain: faultLayers.strainOf(fibre) }),
       };
     }),
   };
 }
 
-/** "South 2 | North 3", or what still joins them. */
+/** Tooltip for a stroke: the resulting sides ("South 2 | North 3"), or the link that still connects them. */
 function bubbleText(
   words: Messages,
   { fibres, groups }: StrokePreview,

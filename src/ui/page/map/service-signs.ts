@@ -1,11 +1,11 @@
 /** Signs by the kind of data: a flow's unfinished operations, another service's key, whose account it is. */
-import { lookedAt } from '../../../store/run/looked.ts';
-import type { Slice } from '../../../store/state/state.ts';
-import type { ChipModel, SignModel } from '../../../view/map-model.ts';
-import { count, rupees } from '../../../words/format.ts';
-import { placeName, shortPlaceName } from '../../../words/names.ts';
-import { ownerOf } from '../../told/flow-text.ts';
-import type { FlowWords } from '../../told/flow-text.ts';
+import { focusOf } from '../../../store/run/focus.ts';
+import type { RunSummary } from '../../../store/state/state.ts';
+import type { ChipModel, SignModel } from '../../../render/map-model.ts';
+import { count, rupees } from '../../../i18n/format.ts';
+import { placeName, shortPlaceName } from '../../../i18n/names.ts';
+import { ownerOf } from '../../text/flow-text.ts';
+import type { FlowWords } from '../../text/flow-text.ts';
 
 /** A short sign keeps its size, whatever the count. */
 const ROOM = '0'.repeat(7);
@@ -13,12 +13,12 @@ const ROOM = '0'.repeat(7);
 /** `short`: there is no room for a second line. */
 export function serviceSign(
   speech: FlowWords,
-  slice: Slice,
+  slice: RunSummary,
   sign: SignModel,
   short: boolean,
 ): SignModel {
   const { words, says, scenario } = speech;
-  const looked = lookedAt(scenario);
+  const looked = focusOf(scenario);
   const described = (next: SignModel, value: string): SignModel => ({
     ...next,
     label: words.map.sign({
@@ -61,7 +61,7 @@ export function serviceChips(
   { says, scenario }: FlowWords,
   chips: readonly ChipModel[],
 ): readonly ChipModel[] {
-  const { settings, isFlow, isBehindFlows } = lookedAt(scenario);
+  const { settings, isFlow, isBehindFlows } = focusOf(scenario);
   if (isFlow) {
     // Sides count the flow's replicas: while those are together there is nothing to say.
     const parted = chips.filter(({ hosts }) => hosts.some((host) => settings.hosts.includes(host)));

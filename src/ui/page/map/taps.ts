@@ -1,13 +1,13 @@
-/** What a tap or Enter on a sign or a cable does: it offers deeds, or aims the panel that is open. */
+/** Handles a tap or Enter on a value label or cable: offers actions, or selects it in the open panel. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { App } from '../../../store/state/app.ts';
 import type { State } from '../../../store/state/state.ts';
-import type { Messages } from '../../../words/en.ts';
-import { fibreName } from '../../../words/names.ts';
+import type { Messages } from '../../../i18n/en.ts';
+import { fibreName } from '../../../i18n/names.ts';
 import type { MapStageProps } from '../../map/map-stage.tsx';
-import type { Aim, Screen } from '../../base/screen.ts';
-import type { HandLayers } from './use-hand-layers.ts';
-import { hostAt } from '../../told/where.ts';
+import type { FaultSelection, Screen } from '../../base/screen.ts';
+import type { LoadedFaultLayers } from './use-fault-layers.ts';
+import { hostAt } from '../../text/client-location.ts';
 
 type Taps = Required<
   Pick<
@@ -21,30 +21,33 @@ export function tapsOn(props: {
   readonly screen: StoreApi<Screen>;
   readonly words: Messages;
   readonly state: Pick<State, 'beat' | 'panel' | 'slice' | 'notice' | 'scenario'>;
-  /** Null until its chunk is here. */
-  readonly hands: HandLayers | null;
+  /** Null until the fault layers have been lazy-loaded. */
+  readonly hands: LoadedFaultLayers | null;
   readonly want: () => void;
 }): Taps {
-  const { screen, words, hands } = props;
+  const { screen, words, hands: faultLayers } = props;
   const { actions } = props.app;
   const { panel, slice, notice } = props.state;
   const free = props.state.beat === null;
-  const aimAt = (aim: Partial<Aim>): void =>
+  const aimAt = (aim: Partial<FaultSelection>): void =>
     screen.setState((now) => ({ aim: { ...now.aim, ...aim } }));
   const reach = (): void => {
     props.want();
-    // What was said of the act before would lie over the menu; Undo stays in the bar.
+    // Dismiss the previous intervention's notice, which would cover the menu. Undo remains in the bar.
     if (notice?.hand) actions.dismissNotice();
   };
   return {
     signAction: (host) => {
       if (!free || panel === 'inspector' || panel === 'break') return null;
-      const more = hands && { more: hands.signDeeds(host), menu: hands.menuOfSign(host) };
+      const more = faultLayers && {
+        more: faultLayers.signDeeds(host),
+        menu: faultLayers.menuOfSign(host),
+      };
       return { label: words.inside.look, act: () => actions.inspect(host), ...more };
     },
     personAction: (client) => {
-      const [first, ...more] = (free && hands?.personDeeds(client)) || [];
-      return first ? { ...first, more, menu: hands!.menuOfPerson(client) } : null;
+      const [first, ...more] = (free && faultLayers?.personDeeds(client)) || [];
+      return first ? { ...first, more, menu: faultLayers!.menuOfPerson(client) } : null;
     },
     onPerson: () => reach(),
     onCarry: free
@@ -58,14 +61,17 @@ export function tapsOn(props: {
     onSign: (host) => {
       if (!free) return;
       reach();
-      // Once a panel about copies is open, signs choose whom it is about.
+      // While the inspector or the faults panel is open, tapping a value label selects that replica in it.
       if (panel === 'inspector') actions.inspect(host);
       if (panel === 'break') aimAt({ part: 'copy', host });
     },
     cableAction: (fibre) => {
       if (panel === 'break') return null;
       const cable = words.theFibre({ fibre: fibreName(words, fibre) });
-      const more = hands && { more: hands.cableDeeds(fibre), menu: hands.menuOfCable(fibre) };
+      const more = faultLayers && {
+        more: faultLayers.cableDeeds(fibre),
+        menu: faultLayers.menuOfCable(fibre),
+      };
       return slice.cuts[fibre] === undefined
         ? { label: words.map.cutCable({ cable }), act: () => actions.cut([fibre]), ...more }
         : { label: words.map.repairCable({ cable }), act: () => actions.heal([fibre]), ...more };

@@ -1,28 +1,28 @@
-/** Background clients and queues. They follow every slice, which the rest of the map does not. */
+/** Draws background clients and queues. Unlike the rest of the map, updates with every run summary. */
 import { useMemo, useState } from 'react';
 import type { OperationRecord, Scenario } from '../../../engine/index.ts';
-import { isAbout, lookedAt, sights } from '../../../store/run/looked.ts';
-import { isAnswered } from '../../../store/run/recounts.ts';
+import { isAbout, focusOf, focusOptions } from '../../../store/run/focus.ts';
+import { isAnsweredOperation } from '../../../store/run/recounts.ts';
 import { RunningCount } from '../../../store/run/running-count.ts';
 import type { State } from '../../../store/state/state.ts';
-import { crowdSpots } from '../../../view/crowd.ts';
-import type { ClientOutcome } from '../../../view/crowd.ts';
-import type { Rect } from '../../../view/geometry.ts';
-import type { MapLayout, StageSize } from '../../../view/layout.ts';
-import type { SignModel } from '../../../view/map-model.ts';
-import { tagSpot } from '../../../view/tags.ts';
-import { placeName } from '../../../words/names.ts';
-import { useApp, useWords } from '../../base/context.ts';
+import { crowdSpots } from '../../../render/crowd.ts';
+import type { ClientOutcome } from '../../../render/crowd.ts';
+import type { Rect } from '../../../render/geometry.ts';
+import type { MapLayout, ViewportSize } from '../../../render/layout.ts';
+import type { SignModel } from '../../../render/map-model.ts';
+import { tagSpot } from '../../../render/tags.ts';
+import { placeName } from '../../../i18n/names.ts';
+import { useApp, useMessages } from '../../base/context.ts';
 import { ClientMarks, QueueTag, TextTag, queueSize, tagSize } from '../../map/map-crowd.tsx';
 import type { TrafficProps } from '../../map/map-stage.tsx';
 import { AS_IMAGE } from '../../map/roles.ts';
-import { ownerOf } from '../../told/flow-text.ts';
-import { useFlowWords } from '../../told/use-flows.ts';
+import { ownerOf } from '../../text/flow-text.ts';
+import { useFlowWords } from '../../text/use-flows.ts';
 import { dataTags, sumText } from './data-tags.ts';
 import type { DataTag } from './data-tags.ts';
 import { FlowLines } from './flow-lines.tsx';
 
-/** By client, the operation that ended last. */
+/** Tracks each client's most recently finished operation. */
 class LastEnded {
   readonly of: (OperationRecord | undefined)[] = [];
 
@@ -35,7 +35,7 @@ const lastEnded = new RunningCount<LastEnded>();
 
 function outcomeOf(last: OperationRecord | undefined): ClientOutcome {
   if (!last) return 'none';
-  if (isAnswered(last)) return 'answered';
+  if (isAnsweredOperation(last)) return 'answered';
   return last.outcome === 'failed' ? 'refused' : 'unknown';
 }
 
@@ -46,8 +46,8 @@ function clientsByNode(
   moved: State['slice']['faults']['moved'],
 ) {
   const byNode = new Map<string, number[]>();
-  const looked = lookedAt(scenario);
-  const isShown = sights(scenario).length > 1 ? isAbout(looked) : () => true;
+  const looked = focusOf(scenario);
+  const isShown = focusOptions(scenario).length > 1 ? isAbout(looked) : () => true;
   for (const [index, { id, site, host, service, workload }] of scenario.clients.entries()) {
     if (!workload?.keys.some((key) => isShown({ service, op: { f: 'read', key } }))) continue;
     const node = moved[id] ?? (nodes[site] ? site : host);
@@ -56,10 +56,10 @@ function clientsByNode(
   return byNode;
 }
 
-/** One input is being worked on; with a second there is a queue. */
+/** Minimum length shown as a queue. The first item is being processed, not waiting. */
 const QUEUE_FROM = 2;
 
-/** The queues of the signs' hosts. One that has formed stays on the map, so that it does not flicker. */
+/** Queue length per value label. Once a queue has formed it stays on the map, to avoid flicker. */
 function useQueues(signs: readonly SignModel[]): ReadonlyMap<string, number> {
   const hosts = useApp(({ scenario }) => scenario.hosts);
   const queues = useApp(({ slice }) => slice.meters.queues);
@@ -80,7 +80,7 @@ function useQueues(signs: readonly SignModel[]): ReadonlyMap<string, number> {
 /** What the confirmed writes add up to, to compare with the signs. */
 export function SumNote() {
   const speech = useFlowWords();
-  const { kept, key } = lookedAt(useApp((state) => state.scenario));
+  const { kept, key } = focusOf(useApp((state) => state.scenario));
   const sum = useApp(({ slice }) => speech && sumText(speech, slice));
   return (
     <p className="signs-note sum-note" data-map-overlay="">
@@ -113,7 +113,7 @@ function usePlaces(
   return useMemo(() => {
     const [plates, hosts, wanted] = JSON.parse(key) as [Rect[], string[], [string, string][]];
     plates.push(...layout.signs.map(({ rect }) => rect));
-    const place = (host: string, size: StageSize, mustBeFree: boolean): Rect | undefined => {
+    const place = (host: string, size: ViewportSize, mustBeFree: boolean): Rect | undefined => {
       const sign = layout.signs.find((one) => one.host === host);
       const spot =
         sign && tagSpot(sign.rect, size, layout, plates, mustBeFree ? 1.9 * layout.unit : 0);
@@ -121,7 +121,7 @@ function usePlaces(
       plates.push(spot.rect);
       return spot.rect;
     };
-    const size = queueSize(layout, lookedAt(scenario).isFlow ? 'queue 00' : '000');
+    const size = queueSize(layout, focusOf(scenario).isFlow ? 'queue 00' : '000');
     const queueRects = hosts.map((host) => place(host, size, false));
     const textRects = wanted.map(([host, text]) => place(host, tagSize(layout, text), true));
     const byNode = clientsByNode(scenario, layout, JSON.parse(moved) as Record<string, string>);
@@ -130,13 +130,13 @@ function usePlaces(
   }, [layout, scenario, moved, key]);
 }
 
-export function Traffic(props: TrafficProps) {
+export function MapTraffic(props: TrafficProps) {
   const { layout, signs } = props;
-  const words = useWords();
+  const words = useMessages();
   const speech = useFlowWords();
   const scenario = useApp((state) => state.scenario);
   const slice = useApp((state) => state.slice);
-  const { isFlow } = lookedAt(scenario);
+  const { isFlow } = focusOf(scenario);
   const isSmall = layout.kind === 'phone';
   const queues = useQueues(signs);
   // A small map with a flow has no room for rows of boxes: there a long queue is one of the tags.

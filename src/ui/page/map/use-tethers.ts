@@ -1,16 +1,19 @@
-/** Which phones are tied to their people by a line. */
+/** Decides which phone cards get a tether line to their pin on the map. */
 import { useEffect, useState } from 'react';
 import type { RefObject } from 'react';
 import { useApp } from '../../base/context.ts';
 import type { Tether } from '../../map/map-people.tsx';
-import { PHONES } from './use-measures.ts';
+import { PHONES } from './use-map-surroundings.ts';
 
 const clientOf = (target: EventTarget | null): string | null =>
   target instanceof Element
     ? (target.closest<HTMLElement>(PHONES)?.dataset['client'] ?? null)
     : null;
 
-/** All of them in the opening, or where there is one; else those pointed at, in focus or waiting for an answer. */
+/**
+ * The tethers to draw: all in the opening or with a single phone; otherwise those of phones that are hovered,
+ * focused or awaiting a reply.
+ */
 export function useTethers(
   map: RefObject<HTMLElement | null>,
   all: readonly Tether[],

@@ -1,18 +1,25 @@
-/** The mode toggle: what the database does in a partition. Choosing one replays the run under it. */
+/** The mode toggle, which sets the database's behaviour in a partition. Choosing a mode replays the run. */
 import { createElement, useId } from 'react';
 import type { ComponentType } from 'react';
 import type { Mode } from '../../../engine/index.ts';
-import { sights } from '../../../store/run/looked.ts';
-import { ASKED_FOR, hasNumbers, isTuned, MODES, ruleNow } from '../../../store/run/main-service.ts';
+import { focusOptions } from '../../../store/run/focus.ts';
+import {
+  OPENING_SECOND_MODE,
+  hasNumbers,
+  isTuned,
+  MODES,
+  currentMode,
+} from '../../../store/run/main-service.ts';
 import type { State } from '../../../store/state/state.ts';
-import { upperFirst } from '../../../words/kept/record.ts';
-import { useActions, useApp, useShell, useWords } from '../../base/context.ts';
-import { useLate } from '../../base/late.ts';
-import type { Load } from '../../base/late.ts';
-import { levelsInForce } from '../../told/caption-text.ts';
+import { upperFirst } from '../../../i18n/datatypes/record.ts';
+import { useActions, useApp, useShell, useMessages } from '../../base/context.ts';
+import { useLazy } from '../../base/lazy.ts';
+import type { Load } from '../../base/lazy.ts';
+import { levelsInForce } from '../../text/caption-text.ts';
 import './mode.css';
 
-const loadSight: Load<ComponentType> = async () => (await import('./sight.tsx')).Sight;
+const loadFocusSelector: Load<ComponentType> = async () =>
+  (await import('./focus-selector.tsx')).FocusSelector;
 export const loadQuorums: Load<ComponentType> = async () => (await import('./quorums.tsx')).Quorums;
 
 const loadChoiceRow = async () => (await import('./choice-row.tsx')).ChoiceRow;
@@ -21,11 +28,11 @@ const loadChoiceRow = async () => (await import('./choice-row.tsx')).ChoiceRow;
 export function ModeRow() {
   const opening = useApp((state) => state.beat !== null);
   const record = useShell().system?.record;
-  const ChoiceRow = useLate(record ? loadChoiceRow : null);
+  const ChoiceRow = useLazy(record ? loadChoiceRow : null);
   if (record && ChoiceRow) return createElement(ChoiceRow, { record });
   return (
     <div className="mode">
-      {!opening && <Beside />}
+      {!opening && <ModeHeader />}
       <Toggle modes={opening ? MODES.slice(0, 2) : MODES} />
       <ModeNumbers />
     </div>
@@ -33,8 +40,8 @@ export function ModeRow() {
 }
 
 export function ModeNumbers() {
-  const tuned = useApp((state) => isTuned(ruleNow(state)));
-  const Quorums = useLate(tuned ? loadQuorums : null);
+  const tuned = useApp((state) => isTuned(currentMode(state)));
+  const Quorums = useLazy(tuned ? loadQuorums : null);
   return tuned ? (
     <div className="quorums">{Quorums && createElement(Quorums)}</div>
   ) : (
@@ -42,33 +49,41 @@ export function ModeNumbers() {
   );
 }
 
-/** A scenario's own levels may keep AP from always answering. */
+/** Shows a note if the scenario sets its own consistency levels, which may stop AP from always answering. */
 function Overridden() {
-  const { tunable, rule } = useWords();
+  const { tunable, rule } = useMessages();
   const scenario = useApp((state) => state.scenario);
-  const mode = useApp(ruleNow);
+  const mode = useApp(currentMode);
   if (!hasNumbers(scenario, mode)) return null;
   return (
     <p className="mode-overridden">{`${tunable.overrides} ${upperFirst(rule.levels(levelsInForce(scenario, mode)))}`}</p>
   );
 }
 
-/** Whether what is on screen was replayed under the mode chosen last, with no intervention since. */
+/** True if the last change was a mode switch that replayed the run's interventions, with none added since. */
 function isReplayed({ changes, run }: State): boolean {
   const last = changes.done.at(-1);
-  const acts = run.interventions.length;
-  return acts > 0 && last?.kind === 'rule' && last.after.run.interventions.length === acts;
+  const interventionCount = run.interventions.length;
+  return (
+    interventionCount > 0 &&
+    last?.kind === 'rule' &&
+    last.after.run.interventions.length === interventionCount
+  );
 }
 
-/** Which data the mode is for, where there are several kinds; what choosing did; the ways on. */
-function Beside() {
-  const { rule, free } = useWords();
-  const several = useApp(({ scenario }) => sights(scenario).length > 1);
-  const Sight = useLate(several ? loadSight : null);
+/** The line above the toggle: a data selector (if there are several kinds) or status text, plus links. */
+function ModeHeader() {
+  const { rule, free } = useMessages();
+  const several = useApp(({ scenario }) => focusOptions(scenario).length > 1);
+  const Selector = useLazy(several ? loadFocusSelector : null);
   const replayed = useApp(isReplayed);
   return (
     <div className="mode-beside" data-several={several || undefined}>
-      {several ? Sight && createElement(Sight) : <p>{replayed ? free.replaying : rule.askShort}</p>}
+      {several ? (
+        Selector && createElement(Selector)
+      ) : (
+        <p>{replayed ? free.replaying : rule.askShort}</p>
+      )}
       <ModeLinks />
     </div>
   );
@@ -76,7 +91,7 @@ function Beside() {
 
 /** `brief`: there is room for one link only. */
 export function ModeLinks({ brief = false }: { readonly brief?: boolean }) {
-  const { rule } = useWords();
+  const { rule } = useMessages();
   const { openPanel } = useActions();
   const isPartitioned = useApp(({ slice }) => slice.groups.length > 1);
   return (
@@ -96,13 +111,13 @@ export function ModeLinks({ brief = false }: { readonly brief?: boolean }) {
 }
 
 function Toggle({ modes }: { readonly modes: readonly Mode[] }) {
-  const words = useWords();
+  const words = useMessages();
   const actions = useActions();
   const name = useId();
-  const mode = useApp(ruleNow);
+  const mode = useApp(currentMode);
   const calling = useApp((state) => state.asked === 'rule');
   const choose = (next: Mode) => {
-    if (calling && next === ASKED_FOR) actions.proceed();
+    if (calling && next === OPENING_SECOND_MODE) actions.proceed();
     else actions.setMode(next);
   };
   return (
@@ -113,7 +128,7 @@ function Toggle({ modes }: { readonly modes: readonly Mode[] }) {
           <label
             key={each}
             data-checked={each === mode}
-            className={calling && each === ASKED_FOR ? 'call' : undefined}
+            className={calling && each === OPENING_SECOND_MODE ? 'call' : undefined}
           >
             <input
               type="radio"

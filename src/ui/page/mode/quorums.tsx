@@ -1,46 +1,46 @@
-/** N, R and W in place, and whether a read is sure to meet the latest write. */
-import type { Agreement } from '../../../store/run/tunable.ts';
-import type { Messages } from '../../../words/en.ts';
-import { useActions, useWords } from '../../base/context.ts';
+/** Inline controls for N, R and W, with whether reads are guaranteed to see the latest write. */
+import type { QuorumAnalysis } from '../../../store/run/tunable.ts';
+import type { Messages } from '../../../i18n/en.ts';
+import { useActions, useMessages } from '../../base/context.ts';
 import { useTuner } from '../../panels/tunable/use-tunable.ts';
 import { GradeMark } from '../dashboard/grade-mark.tsx';
 
-/** Sloppy quorums and levels that count in one region can miss each other although R + W > N. */
-function overlapOf({ tunable: says }: Messages, agreement: Agreement) {
+/** Sloppy quorums and region-local levels can fail to overlap even though R + W > N. */
+function overlapOf({ tunable: messages }: Messages, agreement: QuorumAnalysis) {
   const { shared, standIns, read, write, copies } = agreement;
-  if (shared > 0 && !standIns) return { grade: 'good', text: says.overlap } as const;
+  if (shared > 0 && !standIns) return { grade: 'good', text: messages.overlap } as const;
   const isAbove = read.need + write.need > copies.length;
-  return { grade: 'partial', text: isAbove ? says.mayMissAnyway : says.mayMiss } as const;
+  return { grade: 'partial', text: isAbove ? messages.mayMissAnyway : messages.mayMiss } as const;
 }
 
 const upTo = (most: number): number[] => Array.from({ length: most }, (_, index) => index + 1);
 
 export function Quorums() {
-  const words = useWords();
+  const words = useMessages();
   const { openPanel } = useActions();
   const tuner = useTuner();
   if (!tuner) return null;
-  const { tunable: says } = words;
+  const { tunable: messages } = words;
   const { agreement, values } = tuner.tunable;
-  const { kept, copies } = agreement;
-  // Where every region keeps as many replicas, N goes up by one in each.
-  const step = copies.length / kept.count;
+  const { kept: replication, copies } = agreement;
+  // If the replication factor is per region, N changes in steps of one replica per region.
+  const step = copies.length / replication.count;
   const { grade, text } = overlapOf(words, agreement);
   return (
     <>
       <Choice
         letter="N"
-        means={says.letters.n}
+        means={messages.letters.n}
         value={copies.length}
-        options={upTo(kept.most).map((each) => each * step)}
+        options={upTo(replication.most).map((each) => each * step)}
         choose={(n) => tuner.keep(n / step)}
       />
       {(['read', 'write'] as const).map((field) => (
         <Choice
           key={field}
           letter={field === 'read' ? 'R' : 'W'}
-          means={says.letters[field]}
-          // A level that counts by region is no number of replicas.
+          means={messages.letters[field]}
+          // A region-aware level is shown by name, since it is not a plain replica count.
           value={agreement[field].where === 'anywhere' ? agreement[field].need : values[field]}
           options={upTo(copies.length)}
           choose={(count) => tuner.set(field, count)}
@@ -56,7 +56,7 @@ export function Quorums() {
           <GradeMark grade={grade} />
           {text}
         </span>{' '}
-        <span className="quorums-more">{says.open}</span>
+        <span className="quorums-more">{messages.open}</span>
       </button>
     </>
   );

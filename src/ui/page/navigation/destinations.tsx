@@ -1,13 +1,13 @@
-/** The header's links. */
+/** The header's navigation links. */
 import { PAGES, PLAYGROUNDS, playgroundOf } from '../../../store/state/destinations.ts';
 import { isModeless } from '../../../store/state/panels.ts';
 import type { State } from '../../../store/state/state.ts';
-import { useActions, useApp, useWords } from '../../base/context.ts';
+import { useActions, useApp, useMessages } from '../../base/context.ts';
 import { BESIDE_MAP } from '../../base/screen.ts';
-import { Link } from './link.tsx';
+import { NavigationLink } from './link.tsx';
 import { useDestination } from './use-destination.ts';
 
-/** Whether the switch on the map can be pressed. On a phone even a modeless panel covers it. */
+/** True if the Mumbai/India switch on the map is usable. On a phone even a modeless panel covers it. */
 const hasMapSwitch = (state: State): boolean =>
   playgroundOf(state) !== null &&
   state.lock === 'none' &&
@@ -15,40 +15,40 @@ const hasMapSwitch = (state: State): boolean =>
   (state.panel === null || (isModeless(state.panel) && matchMedia(BESIDE_MAP).matches));
 
 export function Destinations() {
-  const { navigation: says } = useWords();
+  const { navigation: text } = useMessages();
   const { openPanel, openPlayground } = useActions();
   const here = useDestination();
   const onMap = useApp(hasMapSwitch);
   return (
-    <nav className="destinations" aria-label={says.label}>
-      <Link
+    <nav className="destinations" aria-label={text.label}>
+      <NavigationLink
         to={PLAYGROUNDS.mumbai}
         current={here === 'playground' && 'page'}
         go={() => openPlayground()}
       >
-        <span className="sr-only">{says.playground}</span>
+        <span className="sr-only">{text.playground}</span>
         <span className="only-wide" aria-hidden="true">
-          {says.playground}
+          {text.playground}
         </span>
         <span className="only-phone" aria-hidden="true">
-          {says.playgroundShort}
+          {text.playgroundShort}
         </span>
-      </Link>
+      </NavigationLink>
       {(['systems', 'learn'] as const).map((page) => (
-        <Link
+        <NavigationLink
           key={page}
           to={PAGES[page]}
           current={here === page && 'page'}
           go={() => openPanel(page)}
         >
-          {says[page]}
-        </Link>
+          {text[page]}
+        </NavigationLink>
       ))}
-      {/* Last, so that the others keep their places. */}
+      {/* This conditional link comes last, so that the other links do not move. */}
       {!onMap && (
-        <Link to={PLAYGROUNDS.india} current={false} go={() => openPlayground('india')}>
-          {says.india}
-        </Link>
+        <NavigationLink to={PLAYGROUNDS.india} current={false} go={() => openPlayground('india')}>
+          {text.india}
+        </NavigationLink>
       )}
     </nav>
   );

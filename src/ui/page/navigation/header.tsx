@@ -1,6 +1,6 @@
-/** The header: the product's name, the destinations, and the tools that belong to no run. */
-import { useApp, useScreen, useWords } from '../../base/context.ts';
-import { Drawn } from '../../base/icons/drawn.tsx';
+/** The page header: product name, navigation links, and tools that are independent of the run. */
+import { useApp, useScreen, useMessages } from '../../base/context.ts';
+import { DrawnText } from '../../base/icons/drawn.tsx';
 import { LanguageChips } from '../../base/language-chips.tsx';
 import { LanguageMenu, SkipButton } from '../top/top.tsx';
 import { Destinations } from './destinations.tsx';
@@ -9,12 +9,12 @@ import { useTitle } from './use-destination.ts';
 import './navigation.css';
 
 export function Header() {
-  const words = useWords();
+  const words = useMessages();
   const opening = useApp((state) => state.beat !== null);
   const embedded = useApp((state) => state.embedded);
   const room = useScreen((state) => state.room);
   useTitle();
-  // An embedding page has its own navigation, and a projector needs the height.
+  // No visible header when embedded (the host page has navigation) or in presenter view (needs the height).
   if (embedded || room)
     return (
       <header className="sr-only">
@@ -26,7 +26,7 @@ export function Header() {
       <NamePlate />
       <Destinations />
       <div className="site-tools">
-        {/* All three are in sight for a first visitor, who may not read the one on screen. */}
+        {/* Show all three languages to a first-time visitor, who may not read the current language. */}
         {opening && (
           <div className="only-wide">
             <LanguageChips />
@@ -42,7 +42,7 @@ export function Header() {
 }
 
 function NamePlate() {
-  const { name, otherName } = useWords().app;
+  const { name, otherName } = useMessages().app;
   const [first, ...rest] = name.split(' ');
   return (
     <h1 className="name-plate">
@@ -51,7 +51,7 @@ function NamePlate() {
         <span className="name-rest"> {rest.join(' ')}</span>
       </span>
       <span lang="hi" className="only-wide">
-        <Drawn text={otherName} />
+        <DrawnText text={otherName} />
       </span>
     </h1>
   );

@@ -1,7 +1,7 @@
-/** A real link to a destination: a plain click stays on this page, any other is the browser's. */
+/** A real link: a plain click navigates within the app, and a modified click is left to the browser. */
 import type { ReactNode } from 'react';
 
-export function Link(props: {
+export function NavigationLink(props: {
   /** The query parameter that opens the destination in a new window. */
   readonly to: string;
   readonly current: 'page' | 'true' | false;

@@ -1,25 +1,25 @@
-/** Mumbai or India, on the playground's map. */
+/** Switches the playground's map between Mumbai and India. */
 import { PLAYGROUNDS, playgroundOf } from '../../../store/state/destinations.ts';
-import { useActions, useApp, useWords } from '../../base/context.ts';
-import { Link } from './link.tsx';
+import { useActions, useApp, useMessages } from '../../base/context.ts';
+import { NavigationLink } from './link.tsx';
 
 export function MapSwitch() {
-  const { navigation: says } = useWords();
+  const { navigation: text } = useMessages();
   const { openPlayground } = useActions();
   const shown = useApp(playgroundOf);
   const locked = useApp(({ lock }) => lock !== 'none');
   if (shown === null || locked) return null;
   return (
-    <nav className="map-switch" aria-label={says.map} data-map-overlay="">
+    <nav className="map-switch" aria-label={text.map} data-map-overlay="">
       {(['mumbai', 'india'] as const).map((map) => (
-        <Link
+        <NavigationLink
           key={map}
           to={PLAYGROUNDS[map]}
           current={map === shown && 'true'}
           go={() => openPlayground(map)}
         >
-          {says[map]}
-        </Link>
+          {text[map]}
+        </NavigationLink>
       ))}
     </nav>
   );

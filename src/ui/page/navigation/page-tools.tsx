@@ -1,11 +1,11 @@
-/** Share and More: in the header, or wherever a page without one has room for them. */
-import { useActions, useApp, useWords } from '../../base/context.ts';
+/** The Share and More buttons, shown in the header or elsewhere on pages without a header. */
+import { useActions, useApp, useMessages } from '../../base/context.ts';
 import { ToolIcon } from '../../base/icons/icons.tsx';
 
 const TOOLS = ['share', 'more'] as const;
 
 export function PageTools() {
-  const { bar } = useWords();
+  const { bar } = useMessages();
   const { openPanel } = useActions();
   const open = useApp((state) => state.panel);
   return TOOLS.map((panel) => (

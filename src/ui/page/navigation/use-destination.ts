@@ -1,11 +1,11 @@
-/** Which destination is on screen, for the header's mark and the document's title. */
+/** The current navigation destination, for the header's active link and the document title. */
 import { useEffect } from 'react';
 import { isPage, pageIn, playgroundOf } from '../../../store/state/destinations.ts';
 import type { PagePanel } from '../../../store/state/destinations.ts';
 import type { State } from '../../../store/state/state.ts';
-import { useApp, useScreen, useWords } from '../../base/context.ts';
+import { useApp, useScreen, useMessages } from '../../base/context.ts';
 
-/** A panel that was opened over a page leaves that page in the address. */
+/** The page being shown. If a panel is open over a page, that page is read from the URL. */
 function pageOf({ panel }: State): PagePanel | null {
   if (panel === null) return null;
   return isPage(panel) ? panel : pageIn(location.search);
@@ -22,17 +22,17 @@ export function useDestination(): PagePanel | 'playground' {
   return page ?? (learning ? 'learn' : system ? 'systems' : 'playground');
 }
 
-/** The most specific part comes first: tabs and the history list cut titles off. */
+/** Sets the document title, most specific part first, because tabs and the history list truncate titles. */
 export function useTitle(): void {
-  const { app, navigation: says } = useWords();
+  const { app, navigation: text } = useMessages();
   const destination = useDestination();
   const page = useApp(pageOf);
   const opening = useApp(({ beat }) => beat !== null);
   const map = useApp(playgroundOf);
   const subject = useScreen((state) => state.subject);
-  const what = page ? null : map ? says[map] : subject;
+  const what = page ? null : map ? text[map] : subject;
   const title =
-    opening && !page ? app.title : [what, says[destination], app.name].filter(Boolean).join(' · ');
+    opening && !page ? app.title : [what, text[destination], app.name].filter(Boolean).join(' · ');
   useEffect(() => {
     document.title = title;
   }, [title]);

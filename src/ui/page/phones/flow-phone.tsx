@@ -1,9 +1,9 @@
 /** The parts of a phone that asks a flow: it knows no balance, only what became of its payment. */
 import { transferFor, transfersOf } from '../../base/offered.ts';
 import { useActions, useApp, useScreen, useShell } from '../../base/context.ts';
-import { Mark } from '../../base/icons/icons.tsx';
-import { checksText, ownerOf, paymentText, ticketOf } from '../../told/flow-text.ts';
-import { useCoarseTime, useFlowWords } from '../../told/use-flows.ts';
+import { OutcomeMark } from '../../base/icons/icons.tsx';
+import { checksText, ownerOf, paymentText, ticketOf } from '../../text/flow-text.ts';
+import { useCoarseTime, useFlowWords } from '../../text/use-flows.ts';
 
 export function FlowResult({ client }: { readonly client: string }) {
   const speech = useFlowWords();
@@ -14,7 +14,7 @@ export function FlowResult({ client }: { readonly client: string }) {
   const { mark, head, tail } = ticketOf(speech, trail);
   return (
     <>
-      <Mark kind={mark} />
+      <OutcomeMark kind={mark} />
       <p className="row-flow">
         <output>
           <b>{head}</b> <span>· {paymentText(speech, trail)}</span> <small>{tail}</small>

@@ -1,12 +1,12 @@
-/** What a phone shows, in the opening's card and in the playground's row. */
+/** Parts of a phone shared by the opening's card and the playground's row. */
 import type { CSSProperties } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { Phone as PhoneState, State } from '../../../store/state/state.ts';
-import { personInitial, personName } from '../../../words/names.ts';
-import { useApp, useShell, useWords } from '../../base/context.ts';
-import { shownText, signText } from '../../base/shown-text.ts';
-import { ticketText } from '../../told/phone-text.ts';
-import { askedHost, whereIs } from '../../told/where.ts';
+import { personInitial, personName } from '../../../i18n/names.ts';
+import { useApp, useShell, useMessages } from '../../base/context.ts';
+import { displayValueText, signText } from '../../base/value-text.ts';
+import { ticketText } from '../../text/phone-text.ts';
+import { askedHost, whereIs } from '../../text/client-location.ts';
 
 export interface PhoneProps {
   readonly phone: PhoneState;
@@ -14,7 +14,7 @@ export interface PhoneProps {
 }
 
 export function usePhone(phone: PhoneState) {
-  const words = useWords();
+  const words = useMessages();
   const [place, host, seconds] = useApp(
     useShallow((state) => [
       whereIs(words, state, phone.client).place,
@@ -28,8 +28,8 @@ export function usePhone(phone: PhoneState) {
   return { name, place, seconds, ticket, label: words.phone.of({ name, place }) };
 }
 
-export function Badge({ client }: { readonly client: string }) {
-  const words = useWords();
+export function ClientBadge({ client }: { readonly client: string }) {
+  const words = useMessages();
   const square = useApp(
     ({ slice }) => slice.phones.findIndex((one) => one.client === client) % 2 === 1,
   );
@@ -40,40 +40,40 @@ export function Badge({ client }: { readonly client: string }) {
   );
 }
 
-/** How old what the owner knows is. Nobody has to ask for the balance the run began with. */
-export function Age(props: {
+/** The age of the phone's last known value. The initial balance is known from the start, without a read. */
+export function ValueAge(props: {
   readonly toldAt: number | null;
   readonly seconds: number;
   readonly short?: boolean;
 }) {
   const { toldAt, seconds } = props;
-  const { phone: says } = useWords();
-  if (toldAt === null) return <span>{says.notAsked}</span>;
-  if (toldAt > 0 && seconds < 1) return <span>{says.now}</span>;
+  const { phone: text } = useMessages();
+  if (toldAt === null) return <span>{text.notAsked}</span>;
+  if (toldAt > 0 && seconds < 1) return <span>{text.now}</span>;
   const age = { age: seconds * 1_000_000 };
-  const short = toldAt === 0 ? says.fromStartShort : says.agoShort(age);
+  const short = toldAt === 0 ? text.fromStartShort : text.agoShort(age);
   if (props.short) return short;
   return (
     <span>
-      <span className="only-wide">{toldAt === 0 ? says.fromStart : says.ago(age)}</span>
+      <span className="only-wide">{toldAt === 0 ? text.fromStart : text.ago(age)}</span>
       <span className="only-phone">{short}</span>
     </span>
   );
 }
 
-/** What the owner was last told; it opens the answer that told it. */
+/** The phone's last known value. A click opens the operation that returned it. */
 export function Balance({ phone, name }: { readonly phone: PhoneState; readonly name: string }) {
-  const words = useWords();
+  const words = useMessages();
   const { app } = useShell();
   const { balance, shown } = phone;
   if (balance === null) return <b>—</b>;
-  const told = shownText(words, shown, balance);
+  const reply = displayValueText(words, shown, balance);
   return (
     <button
       type="button"
       className="number"
-      // A longer amount is set smaller: the buttons beside it keep their place.
-      style={{ '--letters': told.length } as CSSProperties}
+      // Longer amounts get a smaller font, so that the buttons beside them do not move.
+      style={{ '--letters': reply.length } as CSSProperties}
       aria-label={words.phone.behindBalance({ name, balance })}
       onClick={() =>
         app.actions.openPanel('operations', behindBalance(phone, app.store.getState()))
@@ -81,23 +81,23 @@ export function Balance({ phone, name }: { readonly phone: PhoneState; readonly 
     >
       {shown ? (
         <>
-          <span className="only-wide">{told}</span>
+          <span className="only-wide">{reply}</span>
           <span className="only-phone">{signText(words, shown, balance)}</span>
         </>
       ) : (
-        told
+        reply
       )}
     </button>
   );
 }
 
-/** The answer the balance came from: the last one that told it; none for the opening balance. */
+/** The id of the operation that returned the shown balance; empty for the initial balance. */
 function behindBalance(phone: PhoneState, { scenario, slice }: State): readonly number[] {
-  const told = slice.operations.findLast(
+  const reply = slice.operations.findLast(
     (one) =>
       scenario.clients[one.client]?.id === phone.client &&
       one.outcome !== null &&
       one.finishedAt === phone.toldAt,
   );
-  return told ? [told.id] : [];
+  return reply ? [reply.id] : [];
 }

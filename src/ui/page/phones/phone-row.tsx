@@ -1,24 +1,24 @@
-/** A phone in the playground: one row, so that the dashboard has the column. */
+/** A phone in the playground, as a single row to leave the column to the dashboard. */
 import type { Phone } from '../../../store/state/state.ts';
-import { personName } from '../../../words/names.ts';
-import { useActions, useApp, useScreen, useShell, useWords } from '../../base/context.ts';
-import { Mark } from '../../base/icons/icons.tsx';
-import { useLate } from '../../base/late.ts';
+import { personName } from '../../../i18n/names.ts';
+import { useActions, useApp, useScreen, useShell, useMessages } from '../../base/context.ts';
+import { OutcomeMark } from '../../base/icons/icons.tsx';
+import { useLazy } from '../../base/lazy.ts';
 import { shownPhones } from '../../base/screen.ts';
-import { latestOf } from '../../told/use-flows.ts';
+import { latestOf } from '../../text/use-flows.ts';
 import { GradeMark } from '../dashboard/grade-mark.tsx';
-import { PhoneActs, loadFlowPhone } from './phone-acts.tsx';
-import { Age, Badge, Balance, usePhone } from './phone-parts.tsx';
+import { PhoneButtons, loadFlowPhone } from './phone-buttons.tsx';
+import { ValueAge, ClientBadge, Balance, usePhone } from './phone-parts.tsx';
 import type { PhoneProps } from './phone-parts.tsx';
 
-/** Every answer is late by a hop or two: a note that flashes by would be read as a fault. */
-const WORTH_A_NOTE = 1_000_000;
+/** Minimum staleness (µs) for a note. Every reply is a hop or two late, and a flashing note would look like a fault. */
+const MIN_STALENESS_SHOWN = 1_000_000;
 
 /** A phone that asks a flow. `followed`: a narrow screen shows this one, beside the trail. */
 export function FlowRow({ phone, index, followed }: PhoneProps & { readonly followed: boolean }) {
   const { name, place, label } = usePhone(phone);
   const { client } = phone;
-  const flow = useLate(loadFlowPhone);
+  const flow = useLazy(loadFlowPhone);
   return (
     <section
       className="phone-row"
@@ -27,43 +27,43 @@ export function FlowRow({ phone, index, followed }: PhoneProps & { readonly foll
       data-client={client}
       aria-label={label}
     >
-      <Badge client={client} />
+      <ClientBadge client={client} />
       <div className="row-who">
         <Owner client={client} name={name} index={index} follows />
         <small>{place}</small>
       </div>
       <div className="row-result">{flow && <flow.FlowResult client={client} />}</div>
-      <PhoneActs client={client} index={index} name={name} />
+      <PhoneButtons client={client} index={index} name={name} />
     </section>
   );
 }
 
 export function PhoneRow({ phone, index }: PhoneProps) {
-  const words = useWords();
+  const words = useMessages();
   const { openPanel } = useActions();
   const { name, place, seconds, ticket, label } = usePhone(phone);
   const { client, last, outOfDateBy } = phone;
   return (
     <section className="phone-row" data-client={client} aria-label={label}>
-      <Badge client={client} />
+      <ClientBadge client={client} />
       <div className="row-who">
         <Owner client={client} name={name} index={index} />
         <small>{place}</small>
       </div>
       <div className="row-balance">
         <Balance phone={phone} name={name} />
-        {outOfDateBy !== null && outOfDateBy >= WORTH_A_NOTE ? (
+        {outOfDateBy !== null && outOfDateBy >= MIN_STALENESS_SHOWN ? (
           <small className="row-stale">{words.phone.outOfDate({ behind: outOfDateBy })}</small>
         ) : (
           <small>
-            <Age toldAt={phone.toldAt} seconds={seconds} short />
+            <ValueAge toldAt={phone.toldAt} seconds={seconds} short />
           </small>
         )}
       </div>
       <div className="row-result">
         {ticket && last && (
           <output>
-            <Mark kind={ticket.mark} />
+            <OutcomeMark kind={ticket.mark} />
             <span>
               <span>
                 <b>{ticket.head}</b>
@@ -82,12 +82,12 @@ export function PhoneRow({ phone, index }: PhoneProps) {
         )}
         <BrokenGuarantee phone={phone} />
       </div>
-      <PhoneActs client={client} index={index} name={name} />
+      <PhoneButtons client={client} index={index} name={name} />
     </section>
   );
 }
 
-/** A session guarantee was violated, of which the phone's owner knows nothing. */
+/** Warning button shown when one of this client's session guarantees has been violated. */
 function BrokenGuarantee({ phone }: { readonly phone: Phone }) {
   const { words, screen, app } = useShell();
   if (!Object.values(phone.session).some(({ verdict }) => verdict === 'violated')) return null;
@@ -114,7 +114,7 @@ export function Owner(props: {
   readonly index: number;
   readonly follows?: boolean;
 }) {
-  const words = useWords();
+  const words = useMessages();
   const { screen, app } = useShell();
   const phones = useApp((state) => state.slice.phones);
   const shown = useScreen((state) => state);

@@ -1,12 +1,12 @@
-/** The two phones: large cards that the opening leads through, and afterwards a row each. */
+/** The two phones: large cards during the opening, and one row each afterwards. */
 import { useEffect } from 'react';
 import { ASHA_AMOUNT } from '../../../store/opening/opening.ts';
-import { useActions, useApp, useScreen, useShell, useWords } from '../../base/context.ts';
-import { Mark } from '../../base/icons/icons.tsx';
+import { useActions, useApp, useScreen, useShell, useMessages } from '../../base/context.ts';
+import { OutcomeMark } from '../../base/icons/icons.tsx';
 import { shownPhones } from '../../base/screen.ts';
-import { followedIn } from '../../told/use-flows.ts';
+import { followedIn } from '../../text/use-flows.ts';
 import { TrailPlace, hasFlows } from '../trail/trail-place.tsx';
-import { Age, Badge, Balance, usePhone } from './phone-parts.tsx';
+import { ValueAge, ClientBadge, Balance, usePhone } from './phone-parts.tsx';
 import type { PhoneProps } from './phone-parts.tsx';
 import { FlowRow, PhoneRow } from './phone-row.tsx';
 import './phones.css';
@@ -54,20 +54,20 @@ function FlowPhones() {
 }
 
 function PhoneCard({ phone, index }: PhoneProps) {
-  const words = useWords();
+  const words = useMessages();
   const actions = useActions();
   const asked = useApp((state) => state.asked === 'pay' && index === 0);
   const { name, place, seconds, ticket, label } = usePhone(phone);
   return (
     <section className="phone" data-client={phone.client} aria-label={label}>
       <div className="phone-who">
-        <Badge client={phone.client} />
+        <ClientBadge client={phone.client} />
         <b>{name}</b>
         <span className="phone-place">{place}</span>
       </div>
       <div className="phone-balance">
         <Balance phone={phone} name={name} />
-        <Age toldAt={phone.toldAt} seconds={seconds} />
+        <ValueAge toldAt={phone.toldAt} seconds={seconds} />
       </div>
       <div className="phone-result">
         {asked && (
@@ -83,7 +83,7 @@ function PhoneCard({ phone, index }: PhoneProps) {
         {ticket && (
           <output className={asked ? 'ticket only-phone' : 'ticket'}>
             <span className="ticket-stub">
-              <Mark kind={ticket.mark} />
+              <OutcomeMark kind={ticket.mark} />
             </span>
             <span className="ticket-words">
               <b>{ticket.head}</b>

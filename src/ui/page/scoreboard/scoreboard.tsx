@@ -1,8 +1,8 @@
 /** A system's own numbers, each with a mark where it has a condition. A row opens its cases. */
 import { isMet, readingsOfConditions } from '../../../engine/internal.ts';
-import { loadControls } from '../../../words/load-controls.ts';
+import { loadControls } from '../../../i18n/load-controls.ts';
 import { useShell } from '../../base/context.ts';
-import { useLate } from '../../base/late.ts';
+import { useLazy } from '../../base/lazy.ts';
 import { useScoreboard } from '../../base/scoreboard.ts';
 import { formatReading, useReadings } from '../../base/system.ts';
 import { GradeMark } from '../dashboard/grade-mark.tsx';
@@ -11,7 +11,7 @@ import './scoreboard.css';
 /** `of`: the name of the compared run that it belongs to. Without it, it lies over the map. */
 export function Scoreboard({ of }: { readonly of?: string }) {
   const { app, screen } = useShell();
-  const words = useLate(loadControls);
+  const words = useLazy(loadControls);
   const says = words?.scoreboard;
   const { rows, readings, labelOf } = useScoreboard(words?.cases);
   const values = useReadings(

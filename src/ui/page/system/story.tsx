@@ -1,11 +1,11 @@
 /** Over the map of a system: its name, which opens its panel, and one try at a time. */
 import { useEffect, useState } from 'react';
 import type { Try } from '../../../engine/internal.ts';
-import { loadGallery } from '../../../words/load-gallery.ts';
-import type { GalleryMessages } from '../../../words/load-gallery.ts';
-import { useActions, useApp, useScreen, useShell, useWords } from '../../base/context.ts';
+import { loadGallery } from '../../../i18n/load-gallery.ts';
+import type { GalleryMessages } from '../../../i18n/load-gallery.ts';
+import { useActions, useApp, useScreen, useShell, useMessages } from '../../base/context.ts';
 import { ToolIcon } from '../../base/icons/icons.tsx';
-import { useLate } from '../../base/late.ts';
+import { useLazy } from '../../base/lazy.ts';
 import { useSubject } from '../../base/use-subject.ts';
 import { hurry, show } from '../../panels/systems/show.ts';
 import { titleOf, useSaid } from '../../panels/systems/use-said.ts';
@@ -15,7 +15,7 @@ import './story.css';
 export function Story() {
   const { system } = useShell();
   const { openPanel } = useActions();
-  const says = useLate(loadGallery);
+  const says = useLazy(loadGallery);
   const id = useApp(({ scenario }) => scenario.name);
   const open = useApp(({ panel }) => panel === 'system');
   const isLesson = useApp(({ lesson }) => lesson !== null);
@@ -56,7 +56,7 @@ interface Props {
 
 function CurrentTry({ says, tries }: Props) {
   const shell = useShell();
-  const words = useWords();
+  const words = useMessages();
   const shown = useScreen(({ showing }) => tries.findIndex(({ id }) => id === showing?.id));
   const isPlaying = useScreen(({ showing }) => showing?.over === false);
   // The chosen try follows the one that is shown, wherever that was started.
@@ -98,7 +98,7 @@ function CurrentTry({ says, tries }: Props) {
 /** Puts a try's captions in the caption's place, and then its ending with the way to the next try. */
 function TryCaption({ says, tries }: Props) {
   const { app, screen, system } = useShell();
-  const { next: label } = useWords().buttons;
+  const { next: label } = useMessages().buttons;
   const said = useSaid();
   const ended = useScreen(({ showing }) => (showing?.over ? showing.id : null));
   useEffect(() => {

@@ -1,62 +1,62 @@
 /**
- * What is told over the map: a moment that somebody asked to see, and one sentence with one action. That goes
- * by itself once it can have been read, unless its action is to be had nowhere else; under a pointer or with
- * the focus in it, it stays.
+ * Overlays on the map: the highlighted moment, and a one-sentence toast with at most one action. The toast closes
+ * after its reading time, unless it is hovered, focused or has an action available nowhere else.
  */
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { Notice } from '../../../store/state/state.ts';
 import { ToolIcon } from '../../base/icons/icons.tsx';
 import { useMoment } from '../../proof/use-moment.ts';
-import { useActions, useApp, useWords } from '../../base/context.ts';
-import { noticeText } from '../../told/notice-text.ts';
-import { findRoom } from './find-room.ts';
-import { useLateNotice } from './use-late-notice.ts';
+import { useActions, useApp, useMessages } from '../../base/context.ts';
+import { noticeText } from '../../text/notice-text.ts';
+import { positionToast } from './position-toast.ts';
+import { useLazyNotice } from './use-lazy-notice.ts';
 
-/** Time to notice it, and for each letter, in milliseconds. */
+/** Reading time in milliseconds: a fixed part plus a part per character. */
 const READING = { least: 5000, letter: 70 } as const;
 
-/** Nobody may miss these, and nothing else on the page says them. */
-const STAYING: ReadonlySet<Notice['key']> = new Set([
+/** Notices that never close automatically, because they matter and appear nowhere else. */
+const PERSISTENT: ReadonlySet<Notice['key']> = new Set([
   'hashDiffers',
   'skipped',
   'runFailed',
   'notFetched',
 ]);
 
-/** Undo is in the bar as well. */
-const canGo = ({ action, key }: Notice): boolean =>
-  (action === undefined || action === 'undo') && !STAYING.has(key);
+/** True if the notice may close automatically. An Undo action does not prevent that, as the bar has Undo too. */
+const canAutoDismiss = ({ action, key }: Notice): boolean =>
+  (action === undefined || action === 'undo') && !PERSISTENT.has(key);
 
 export function Notices() {
-  const words = useWords();
+  const words = useMessages();
   const notice = useApp((state) => state.notice);
-  const late = useLateNotice(notice);
+  const late = useLazyNotice(notice);
   const shown = useMoment();
   return (
     <>
       {shown && <shown.MomentPlate {...shown} />}
       {notice && late !== undefined && (
-        <Said notice={notice} text={late ?? noticeText(words, notice)} />
+        <NoticeToast notice={notice} text={late ?? noticeText(words, notice)} />
       )}
     </>
   );
 }
 
-function Said({ notice, text }: { readonly notice: Notice; readonly text: string }) {
-  const words = useWords();
+function NoticeToast({ notice, text }: { readonly notice: Notice; readonly text: string }) {
+  const words = useMessages();
   const { dismissNotice } = useActions();
   const [over, setOver] = useState(false);
   const [focused, setFocused] = useState(false);
   const held = over || focused;
   const place = useRef<HTMLDivElement>(null);
-  // What a hand has done is written on the map a moment after it is told here.
+  // Re-render when cuts or faults change: their labels appear on the map just after the toast, which must avoid
+  // them.
   useApp(useShallow(({ slice }) => [slice.cuts, slice.faults]));
   useLayoutEffect(() => {
-    if (place.current) findRoom(place.current);
+    if (place.current) positionToast(place.current);
   });
   useEffect(() => {
-    if (held || !canGo(notice)) return undefined;
+    if (held || !canAutoDismiss(notice)) return undefined;
     const timer = setTimeout(dismissNotice, READING.least + READING.letter * text.length);
     return () => clearTimeout(timer);
   }, [notice, text, held, dismissNotice]);
@@ -86,7 +86,7 @@ function Said({ notice, text }: { readonly notice: Notice; readonly text: string
 }
 
 function NoticeAction({ notice }: { readonly notice: Notice }) {
-  const words = useWords();
+  const words = useMessages();
   const actions = useActions();
   const canRedo = useApp((state) => state.canRedo);
   const act = (what: () => void) => () => {

@@ -1,19 +1,19 @@
-/** Where notices are told. The place is there from the start: what comes into it later is read aloud. */
-import { late } from '../../../store/page/late.ts';
+/** The live region for notices. It is always mounted, so that screen readers announce content added later. */
+import { lazyModule } from '../../../store/app/lazy-module.ts';
 import { isPrelude } from '../../../store/run/first-run.ts';
-import { useApp, useWords } from '../../base/context.ts';
-import { useFile } from '../../map/late-parts.tsx';
+import { useApp, useMessages } from '../../base/context.ts';
+import { useLazyMapPart } from '../../map/lazy-parts.tsx';
 import './toast.css';
 
-export const notices = late(() => import('./notices.tsx'));
+export const notices = lazyModule(() => import('./notices.tsx'));
 
 export function Toast() {
-  const { notFetched } = useWords().notices;
-  const file = useFile(
+  const { notFetched } = useMessages().notices;
+  const file = useLazyMapPart(
     notices,
     useApp(({ notice, beat }) => notice ?? !isPrelude(beat)),
   );
-  // That nothing can be fetched must be said without fetching anything.
+  // The load-failure notice must render without lazy-loading anything.
   const failed = useApp(({ notice }) => notice?.key === 'notFetched');
   return (
     <div className="toast-place" aria-live="polite">

@@ -1,26 +1,25 @@
 /**
- * Presses on the first still, before the script. Its chips are radios and Skip is a checkbox, so the
- * browser itself keeps and shows what was chosen; nothing inline runs, and a strict content policy
- * may stand. The script reads them here once it is there, and listens until its own page replaces
- * the still.
+ * Handles presses on the prerendered page before the script has loaded. The language chips are radios and Skip is
+ * a checkbox, so the browser records and shows the choice without inline script, which permits a strict content
+ * security policy. This module reads those inputs and listens to them until the app replaces the page.
  */
 import type { Actions, Language } from '../../../store/state/state.ts';
-import { LANGUAGES } from '../../../words/load.ts';
+import { LANGUAGE_CHOICES } from '../../../i18n/load.ts';
 
-/** Carries out what was pressed on the still in `place`, and what is pressed before it is gone. */
-export function hearEarlyPresses(
+/** Applies the choices already made on the prerendered page in `place`, and any made before it is replaced. */
+export function applyEarlyPresses(
   place: HTMLElement,
   actions: Pick<Actions, 'setLanguage' | 'skipOpening'>,
 ): void {
-  const hear = (input: HTMLInputElement): void => {
+  const apply = (input: HTMLInputElement): void => {
     if (!input.checked) return;
-    const chosen: Language | undefined = LANGUAGES.find(({ id }) => id === input.value)?.id;
+    const chosen: Language | undefined = LANGUAGE_CHOICES.find(({ id }) => id === input.value)?.id;
     if (input.type === 'checkbox') actions.skipOpening();
     else if (chosen) actions.setLanguage(chosen);
   };
   for (const input of place.querySelectorAll<HTMLInputElement>('input')) {
-    // As rendered is no press.
-    if (input.checked !== input.defaultChecked) hear(input);
-    input.addEventListener('change', () => hear(input));
+    // An input still in its prerendered state has not been pressed.
+    if (input.checked !== input.defaultChecked) apply(input);
+    input.addEventListener('change', () => apply(input));
   }
 }

@@ -1,13 +1,13 @@
-/** The choice of language, and the opening's Skip. */
+/** The language selector and the opening's Skip button. */
 import { useEffect, useRef, useState } from 'react';
 import type { RefObject } from 'react';
-import { Drawn } from '../../base/icons/drawn.tsx';
-import { useActions, useApp, useScreen, useShell, useWords } from '../../base/context.ts';
+import { DrawnText } from '../../base/icons/drawn.tsx';
+import { useActions, useApp, useScreen, useShell, useMessages } from '../../base/context.ts';
 import { EarlyPress, LanguageChips } from '../../base/language-chips.tsx';
 import './top.css';
 
 export function SkipButton() {
-  const words = useWords();
+  const words = useMessages();
   const actions = useActions();
   const { still } = useShell();
   if (still === true) {
@@ -24,7 +24,7 @@ export function SkipButton() {
   );
 }
 
-/** Room view has no header: its opening shows these above the caption. */
+/** In presenter view, which has no header, shows the languages and Skip above the opening's caption. */
 export function Top() {
   const opening = useApp((state) => state.beat !== null);
   const room = useScreen((state) => state.room);
@@ -37,8 +37,8 @@ export function Top() {
   );
 }
 
-/** A phone's header has room for a menu only, so the opening's first picture shows all three on the map. */
-export function Corner() {
+/** Shows all three languages on the map in the opening's first step, since a phone's header fits only a menu. */
+export function LanguageCorner() {
   const first = useApp((state) => state.beat === 'hello');
   if (!first) return null;
   return (
@@ -49,7 +49,7 @@ export function Corner() {
 }
 
 export function LanguageMenu() {
-  const words = useWords();
+  const words = useMessages();
   const [open, setOpen] = useState(false);
   const menu = useRef<HTMLDetailsElement>(null);
   const close = () => setOpen(false);
@@ -59,13 +59,14 @@ export function LanguageMenu() {
       <summary
         className="chip"
         onClick={(event) => {
-          // By itself it opens at once and tells only later: an Esc in between would go unheard.
+          // Toggle manually: a native details element fires `toggle` late, and an Escape before that would be
+          // missed.
           event.preventDefault();
           setOpen(!open);
         }}
       >
         <span>
-          <Drawn text={words.language.short} />
+          <DrawnText text={words.language.short} />
         </span>{' '}
         <span className="sr-only">{words.language.label}</span>
       </summary>
@@ -74,7 +75,7 @@ export function LanguageMenu() {
   );
 }
 
-/** Esc, or a press anywhere else (a stroke begins with one), closes the menu. */
+/** Closes the menu on Escape or on a press outside it, including the start of a stroke. */
 function useCloseOutside(
   menu: RefObject<HTMLDetailsElement | null>,
   open: boolean,
@@ -88,12 +89,12 @@ function useCloseOutside(
     };
     const onKeyDown = (event: KeyboardEvent): void => {
       if (event.key !== 'Escape') return;
-      // An open panel stays.
+      // Stop this Escape from also closing an open panel.
       event.preventDefault();
       close();
       menu.current?.querySelector('summary')?.focus();
     };
-    // Capturing: the map keeps its presses to itself.
+    // Use the capture phase, because the map stops the propagation of its pointer events.
     document.addEventListener('pointerdown', onPointerDown, true);
     document.addEventListener('keydown', onKeyDown, true);
     return () => {

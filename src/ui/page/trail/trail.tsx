@@ -1,13 +1,13 @@
 /** What the phone cannot see: the calls of the followed operation, and the load on a flow that has a crowd. */
 import type { Trail } from '../../../engine/internal.ts';
-import { lookedAt } from '../../../store/run/looked.ts';
-import { count } from '../../../words/format.ts';
-import { placeName } from '../../../words/names.ts';
+import { focusOf } from '../../../store/run/focus.ts';
+import { count } from '../../../i18n/format.ts';
+import { placeName } from '../../../i18n/names.ts';
 import { useActions, useApp } from '../../base/context.ts';
-import { Mark, ToolIcon } from '../../base/icons/icons.tsx';
-import { callName, callState, trailName } from '../../told/flow-text.ts';
-import type { FlowWords } from '../../told/flow-text.ts';
-import { useCoarseTime, useFlowWords, useTrail } from '../../told/use-flows.ts';
+import { OutcomeMark, ToolIcon } from '../../base/icons/icons.tsx';
+import { callName, callState, trailName } from '../../text/flow-text.ts';
+import type { FlowWords } from '../../text/flow-text.ts';
+import { useCoarseTime, useFlowWords, useTrail } from '../../text/use-flows.ts';
 import './trail.css';
 
 /** The latest calls that there is room for; the panel has all. */
@@ -20,7 +20,7 @@ export function TrailStrip({ overMap }: { readonly overMap: boolean }) {
   const { openPanel } = useActions();
   if (!speech) return null;
   const { says, scenario } = speech;
-  const { service, isFlow } = lookedAt(scenario);
+  const { service, isFlow } = focusOf(scenario);
   const hasCrowd =
     isFlow && scenario.clients.some((one) => one.workload && one.service === service);
   // A narrow screen has room for one: a payment that made no call says less than the load.
@@ -61,7 +61,7 @@ function Calls({ speech, trail }: { readonly speech: FlowWords; readonly trail: 
         const { mark, text } = callState(speech, call, now);
         return (
           <li key={call.call}>
-            <Mark kind={mark} />
+            <OutcomeMark kind={mark} />
             <span>
               <b>{callName(speech, call)}</b> {placeName(words, call.service)}
             </span>{' '}

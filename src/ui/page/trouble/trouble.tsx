@@ -1,8 +1,8 @@
-/** Nothing can run: one honest sentence, and the way to try again. */
-import { useApp, useWords } from '../../base/context.ts';
+/** The fatal error message, with a reload button, shown when the simulation cannot run. */
+import { useApp, useMessages } from '../../base/context.ts';
 
 export function Trouble() {
-  const words = useWords();
+  const words = useMessages();
   const trouble = useApp((state) => state.trouble);
   if (!trouble) return null;
   return (

@@ -1,22 +1,22 @@
-/** The place of the opening's board. What is on it comes late: the opening begins without it. */
+/** The opening's verdict board, lazy-loaded because the first steps do not show it. */
 import { useCallback } from 'react';
-import { late } from '../../../store/page/late.ts';
+import { lazyModule } from '../../../store/app/lazy-module.ts';
 import { isPrelude } from '../../../store/run/first-run.ts';
 import { useApp, useShell } from '../../base/context.ts';
-import { useFile } from '../../map/late-parts.tsx';
+import { useLazyMapPart } from '../../map/lazy-parts.tsx';
 import './verdict.css';
 
-export const board = late(() => import('./verdict.tsx'));
+export const verdictBoard = lazyModule(() => import('./verdict.tsx'));
 
 export function VerdictPlace() {
-  // One that could not be fetched is asked for again at the next beat.
+  // A failed load is retried at the next opening step.
   const wanted = useApp(({ beat }) => !isPrelude(beat) && beat);
   const { store } = useShell().app;
-  // A panel that is open stays so: it is not what is missing.
-  const say = useCallback(
+  // Only show a notice; an open panel is unaffected by this failure and stays open.
+  const reportLoadFailure = useCallback(
     () => store.setState({ notice: { key: 'notFetched', parameters: {} } }),
     [store],
   );
-  const file = useFile(board, wanted, say);
-  return file ? <file.Verdict /> : <div className="board" />;
+  const file = useLazyMapPart(verdictBoard, wanted, reportLoadFailure);
+  return file ? <file.VerdictBoard /> : <div className="board" />;
 }

@@ -1,35 +1,38 @@
-/** The opening's board: one lit sentence and what it rests on. Afterwards the dashboard has its place. */
+/** The opening's verdict board: a headline and its evidence. The dashboard replaces it afterwards. */
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { OperationRecord, Verdict as EngineVerdict } from '../../../engine/index.ts';
 import { outcomesOf } from '../../../store/run/recounts.ts';
 import { ToolIcon, TrackIcon } from '../../base/icons/icons.tsx';
 import type { Track } from '../../base/icons/icons.tsx';
-import { amountAsked, balanceTold } from '../../told/phone-text.ts';
-import { useActions, useApp, useWords } from '../../base/context.ts';
+import { amountAsked, balanceInReply } from '../../text/phone-text.ts';
+import { useActions, useApp, useMessages } from '../../base/context.ts';
 import {
-  answersOf,
-  caseOf,
+  operationsWithReplies,
+  evidenceContext,
   clientName,
-  oneOrder,
+  sequentialOrder,
   plainHeadline,
   violationText,
-} from '../../told/evidence.ts';
-import type { Case } from '../../told/evidence.ts';
+} from '../../text/evidence.ts';
+import type { EvidenceContext } from '../../text/evidence.ts';
 
-const STATIONS = 3;
+const STEPS_SHOWN = 3;
 
-export function Verdict() {
-  const words = useWords();
+export function VerdictBoard() {
+  const words = useMessages();
   const actions = useActions();
   const [scenario, slice] = useApp(useShallow((state) => [state.scenario, state.slice]));
   const { operations, violations, verdict } = slice;
   const first = violations[0];
-  const all = useMemo(() => caseOf(words, scenario, operations), [words, scenario, operations]);
+  const evidence = useMemo(
+    () => evidenceContext(words, scenario, operations),
+    [words, scenario, operations],
+  );
   const outcomes = outcomesOf(operations);
   const kind = trackOf(verdict, outcomes.answered);
-  const order = kind === 'fits' && oneOrder(operations);
-  const text = first && violationText(all, first);
+  const order = kind === 'fits' && sequentialOrder(operations);
+  const text = first && violationText(evidence, first);
   return (
     <section className="board" data-verdict={kind} aria-label={words.verdict.label}>
       <div className="verdict">
@@ -38,7 +41,7 @@ export function Verdict() {
           {text?.headline ?? plainHeadline(words, verdict, outcomes)}
         </p>
         <p className="verdict-small">
-          {text ? <Tenses detail={text.detail} /> : <Checked operations={operations} />}
+          {text ? <ViolationDetail detail={text.detail} /> : <Checked operations={operations} />}
         </p>
         {first && (
           <button type="button" className="verdict-why" onClick={() => actions.openPanel('why')}>
@@ -47,7 +50,7 @@ export function Verdict() {
           </button>
         )}
       </div>
-      {order && <Story all={all} order={order} />}
+      {order && <Linearization all={evidence} order={order} />}
     </section>
   );
 }
@@ -57,13 +60,13 @@ function trackOf(verdict: EngineVerdict, answers: number): Track {
   return verdict === 'unknown' || answers === 0 ? 'unknown' : 'fits';
 }
 
-/** How many answers the verdict rests on; the number opens them. Nothing, while it rests on none. */
+/** The number of replies checked, as a button that lists them. Renders nothing if there are none. */
 function Checked({ operations }: { readonly operations: readonly OperationRecord[] }) {
-  const words = useWords();
+  const words = useMessages();
   const actions = useActions();
   const { answered, unknown: pending } = outcomesOf(operations);
   if (answered === 0 && pending === 0) return null;
-  const ids = answersOf(operations).map((one) => one.id);
+  const ids = operationsWithReplies(operations).map((one) => one.id);
   return (
     <>
       <button type="button" className="number" onClick={() => actions.openPanel('operations', ids)}>
@@ -74,43 +77,50 @@ function Checked({ operations }: { readonly operations: readonly OperationRecord
   );
 }
 
-/** Two tenses once there was a repair to look back from: how it is now, and what this run saw. */
-function Tenses({ detail }: { readonly detail: string }) {
-  const { verdict: says } = useWords();
+/** The violation's detail or, after the repair, both the current state and the run's past violations. */
+function ViolationDetail({ detail }: { readonly detail: string }) {
+  const { verdict: messages } = useMessages();
   const actions = useActions();
   const [beat, { agree, convergedAt, violations }] = useApp(
     useShallow((state) => [state.beat, state.slice]),
   );
   const first = violations[0];
   if (!first || (beat !== 'settled' && beat !== 'end')) return detail;
-  const agreed = convergedAt === null ? says.nowAgreeShort : says.nowAgree({ since: convergedAt });
+  const agreed =
+    convergedAt === null ? messages.nowAgreeShort : messages.nowAgree({ since: convergedAt });
   return (
     <>
-      {agree ? agreed : says.nowDiffer}{' '}
+      {agree ? agreed : messages.nowDiffer}{' '}
       <button type="button" className="number" onClick={() => actions.openPanel('why')}>
-        {says.thisRun({ contradictions: violations.length, first: first.time })}
+        {messages.thisRun({ contradictions: violations.length, first: first.time })}
       </button>
     </>
   );
 }
 
-/** The proof in one glance: the last answers in the order that explains them. */
-function Story({ all, order }: { readonly all: Case; readonly order: readonly OperationRecord[] }) {
+/** The last few replies, in a linearization order that explains them. */
+function Linearization({
+  all: evidence,
+  order,
+}: {
+  readonly all: EvidenceContext;
+  readonly order: readonly OperationRecord[];
+}) {
   return (
-    <ol className="story only-wide" aria-label={all.words.verdict.story}>
-      {order.slice(-STATIONS).map((one) => (
-        <li key={one.id}>{station(all, one)}</li>
+    <ol className="story only-wide" aria-label={evidence.words.verdict.story}>
+      {order.slice(-STEPS_SHOWN).map((one) => (
+        <li key={one.id}>{stepText(evidence, one)}</li>
       ))}
     </ol>
   );
 }
 
-function station(all: Case, one: OperationRecord): string {
-  const { steps } = all.words.verdict;
-  const name = clientName(all, one);
-  const told = balanceTold(one) ?? 0;
-  if (one.outcome === 'declined') return steps.declined({ name, left: told });
+function stepText(evidence: EvidenceContext, one: OperationRecord): string {
+  const { steps } = evidence.words.verdict;
+  const name = clientName(evidence, one);
+  const balance = balanceInReply(one) ?? 0;
+  if (one.outcome === 'declined') return steps.declined({ name, left: balance });
   return one.op.f === 'read'
-    ? steps.saw({ name, sees: told })
+    ? steps.saw({ name, sees: balance })
     : steps.paid({ name, amount: amountAsked(one) });
 }

@@ -1,49 +1,49 @@
-/** About this run: what the machine drew, what hands chose, and the way to another seed. */
+/** The "About this run" panel: the seed, the interventions, and a button to try another seed. */
 import { useShallow } from 'zustand/shallow';
 import type { Intervention } from '../../../engine/index.ts';
-import { mistakesIn } from '../../../store/run/broken.ts';
-import { isToldByHand } from '../../../store/run/hands.ts';
-import type { ShownAct } from '../../../store/run/hands.ts';
-import { ruleNow } from '../../../store/run/main-service.ts';
+import { enabledBugs } from '../../../store/run/fault-status.ts';
+import { needsFaultNotice } from '../../../store/run/intervention-notices.ts';
+import type { VisibleInterventionKind } from '../../../store/run/intervention-notices.ts';
+import { currentMode } from '../../../store/run/main-service.ts';
 import { OPENING_SCENARIO, OPENING_SEED } from '../../../store/opening/opening.ts';
-import type { Messages } from '../../../words/en.ts';
-import type { PanelMessages } from '../../../words/load-panels.ts';
-import { loadHands } from '../../../words/load-hands.ts';
-import { fibreName, personName, placeName } from '../../../words/names.ts';
-import { list } from '../../../words/format.ts';
-import { handText } from '../../told/hand-text.ts';
-import { amountIn, askedAs } from '../../told/phone-text.ts';
-import { tongueOf } from '../../told/tongue.ts';
-import { useActions, useApp, useShell, useWords } from '../../base/context.ts';
-import { usePanelPart } from '../../base/late.ts';
+import type { Messages } from '../../../i18n/en.ts';
+import type { PanelMessages } from '../../../i18n/load-panels.ts';
+import { loadFaultMessages } from '../../../i18n/load-faults.ts';
+import { fibreName, personName, placeName } from '../../../i18n/names.ts';
+import { list } from '../../../i18n/format.ts';
+import { interventionStatusText } from '../../text/intervention-text.ts';
+import { amountIn, requestVerb } from '../../text/phone-text.ts';
+import { faultTextContext } from '../../text/fault-text-context.ts';
+import { useActions, useApp, useShell, useMessages } from '../../base/context.ts';
+import { usePanelChunk } from '../../base/lazy.ts';
 import { HashAt } from '../hash-at.tsx';
 import { rows } from '../model/rows.ts';
 import { usePanelWords } from '../panel-words.tsx';
 import { Panel } from '../../base/panel/panel.tsx';
 
 export function AboutPanel() {
-  const words = useWords();
-  const says = usePanelWords();
+  const words = useMessages();
+  const text = usePanelWords();
   const actions = useActions();
   const { language } = useShell();
   const [run, scenario, mode, now] = useApp(
-    useShallow((state) => [state.run, state.scenario, state.mode, ruleNow(state)]),
+    useShallow((state) => [state.run, state.scenario, state.mode, currentMode(state)]),
   );
   const start = Object.values(scenario.services)
     .flatMap((service) => Object.values(service.initial))
     .at(0);
-  const bugs = mistakesIn(scenario);
+  const bugs = enabledBugs(scenario);
   const pinned = run.scenario === OPENING_SCENARIO && run.seed === OPENING_SEED;
   return (
-    <Panel title={says.about.title}>
-      <p>{says.about.real({ system: words.rules[now].system })}</p>
-      {bugs.length > 0 && <p>{says.about.broken({ bugs })}</p>}
+    <Panel title={text.about.title}>
+      <p>{text.about.real({ system: words.rules[now].system })}</p>
+      {bugs.length > 0 && <p>{text.about.broken({ bugs })}</p>}
       <dl>
-        <dt>{says.about.seed}</dt>
+        <dt>{text.about.seed}</dt>
         <dd>{run.seed}</dd>
-        <dt>{says.about.rule}</dt>
+        <dt>{text.about.rule}</dt>
         <dd>{words.rules[mode].choice}</dd>
-        <dt>{says.about.replicas}</dt>
+        <dt>{text.about.replicas}</dt>
         <dd>
           {list(
             scenario.hosts.map((host) => placeName(words, host.id)),
@@ -51,24 +51,24 @@ export function AboutPanel() {
           )}
         </dd>
         <HashAt />
-        <dt>{says.about.revision}</dt>
+        <dt>{text.about.revision}</dt>
         <dd>{run.engineRevision}</dd>
       </dl>
-      <p className="second">{says.about.same}</p>
-      <h3>{says.about.chosen}</h3>
+      <p className="second">{text.about.same}</p>
+      <h3>{text.about.chosen}</h3>
       <p>
-        {start !== undefined && `${says.about.start({ amount: start })} `}
-        {pinned ? says.about.pinned : says.about.drawn}
+        {start !== undefined && `${text.about.start({ amount: start })} `}
+        {pinned ? text.about.pinned : text.about.drawn}
       </p>
       {scenario.timeline.length > 0 && (
         <>
-          <h3>{says.about.timeline}</h3>
-          <Acts acts={scenario.timeline} />
+          <h3>{text.about.timeline}</h3>
+          <InterventionList acts={scenario.timeline} />
         </>
       )}
-      <h3>{says.about.acts}</h3>
-      {run.interventions.length === 0 && <p>{says.about.noActs}</p>}
-      <Acts acts={run.interventions} />
+      <h3>{text.about.acts}</h3>
+      {run.interventions.length === 0 && <p>{text.about.noActs}</p>}
+      <InterventionList acts={run.interventions} />
       <button
         type="button"
         className="button"
@@ -77,57 +77,69 @@ export function AboutPanel() {
           actions.anotherSeed();
         }}
       >
-        {says.about.another}
+        {text.about.another}
       </button>
       <button type="button" className="button quiet" onClick={() => actions.openPanel('model')}>
         {rows.model.label[language].title}
       </button>
       <p className="second">
-        <a href="NOTICE.txt">{says.about.notice}</a>
+        <a href="NOTICE.txt">{text.about.notice}</a>
       </p>
     </Panel>
   );
 }
 
-/** Acts as they happen: a file may list its own in any order. */
-function Acts({ acts }: { readonly acts: readonly Intervention[] }) {
-  const words = useWords();
-  const says = usePanelWords();
+/** Lists interventions by time, since a scenario file may give them in any order. */
+function InterventionList({ acts }: { readonly acts: readonly Intervention[] }) {
+  const words = useMessages();
+  const text = usePanelWords();
   return (
     <ol className="acts">
       {acts
         .toSorted((a, b) => a.at - b.at)
-        .map((act, i) => (
-          <li key={i}>{isToldByHand(act) ? <Fault act={act} /> : actText(words, says, act)}</li>
+        .map((intervention, i) => (
+          <li key={i}>
+            {needsFaultNotice(intervention) ? (
+              <Fault act={intervention} />
+            ) : (
+              interventionLine(words, text, intervention)
+            )}
+          </li>
         ))}
     </ol>
   );
 }
 
-/** A fault of Break more, named as where it is taken back: by sentences that come with it. */
-function Fault({ act }: { readonly act: Intervention }) {
-  const words = useWords();
+/** Describes an injected fault with its undo text, from the lazy-loaded fault messages. */
+function Fault({ act: intervention }: { readonly act: Intervention }) {
+  const words = useMessages();
   const { about } = usePanelWords();
-  const hands = usePanelPart(loadHands);
+  const faultMessages = usePanelChunk(loadFaultMessages);
   const scenario = useApp((state) => state.scenario);
-  const what = hands && handText(tongueOf(words, hands, scenario), 'undone', act);
-  return what === null ? null : about.act.fault({ at: act.at, what });
+  const what =
+    faultMessages &&
+    interventionStatusText(
+      faultTextContext(words, faultMessages, scenario),
+      'undone',
+      intervention,
+    );
+  return what === null ? null : about.act.fault({ at: intervention.at, what });
 }
 
-/** One recorded act, with its moment. */
-function actText(
+/** Describes one intervention, with its time. */
+function interventionLine(
   words: Messages,
   panel: PanelMessages,
-  act: Extract<Intervention, { kind: ShownAct }>,
+  intervention: Extract<Intervention, { kind: VisibleInterventionKind }>,
 ): string {
-  const says = panel.about.act;
-  const { at } = act;
-  if (act.kind !== 'invoke') {
-    const cables = act.fibres.map((id) => fibreName(words, id));
-    return says[act.kind]({ at, what: list(cables, words.and) });
+  const text = panel.about.act;
+  const { at } = intervention;
+  if (intervention.kind !== 'invoke') {
+    const cables = intervention.fibres.map((id) => fibreName(words, id));
+    return text[intervention.kind]({ at, what: list(cables, words.and) });
   }
-  const who = personName(words, act.client);
-  if (act.act.kind === 'check') return says.check({ at, who });
-  const { change } = act.act;
-  return says[askedAs(change)]({ at, who, amount: amountIn(change) });
+  const who = personName(words, intervention.client);
+  if (intervention.act.kind === 'check') return text.check({ at, who });
+  const { change } = intervention.act;
+  return text[requestVerb(change)]({ at, who, amount: amountIn(change) });
 }

@@ -1,4 +1,4 @@
-import type { Rows } from '../record.ts';
+import type { PanelMenuRows } from '../panel-types.ts';
 
 export const rows = {
   about: {
@@ -9,4 +9,4 @@ export const rows = {
       hi: { title: 'इस रन के बारे में' },
     },
   },
-} satisfies Rows;
+} satisfies PanelMenuRows;

@@ -1,62 +1,62 @@
-/** What C, A and P mean, each beside what the run on screen shows of it. */
+/** Explains C, A and P, each alongside what the current run shows about it. */
 import type { ReactNode } from 'react';
-import { loadCap } from '../../../words/load-cap.ts';
-import type { CapMessages } from '../../../words/load-cap.ts';
+import { loadCap } from '../../../i18n/load-cap.ts';
+import type { CapMessages } from '../../../i18n/load-cap.ts';
 import { markedIds } from '../../../store/run/marked.ts';
-import type { Slice } from '../../../store/state/state.ts';
+import type { RunSummary } from '../../../store/state/state.ts';
 import { Panel } from '../../base/panel/panel.tsx';
-import { useWords } from '../../base/context.ts';
-import { usePanelPart } from '../../base/late.ts';
+import { useMessages } from '../../base/context.ts';
+import { usePanelChunk } from '../../base/lazy.ts';
 import { linkTerms } from '../../base/terms.tsx';
-import { answersOf } from '../../told/evidence.ts';
-import { sideName } from '../../told/sides.ts';
-import { Behind } from '../meters/behind.tsx';
-import { useDrawer } from '../meters/use-drawer.ts';
+import { operationsWithReplies } from '../../text/evidence.ts';
+import { sideName } from '../../text/sides.ts';
+import { OperationsLink } from '../meters/operations-link.tsx';
+import { useThrottledRun } from '../meters/use-throttled-run.ts';
 import './cap-panel.css';
 
-/** The rules that are called by what they keep while the network is cut. */
+/** The modes named after the CAP property that they preserve during a partition. */
 const LETTERED = ['cp', 'ap'] as const;
 
 export function CapPanel() {
-  const says = usePanelPart(loadCap);
-  return says && <Cap says={says} />;
+  const text = usePanelChunk(loadCap);
+  return text && <Cap says={text} />;
 }
 
-function Cap({ says }: { readonly says: CapMessages }) {
-  const words = useWords();
-  const { scenario, slice } = useDrawer();
-  const { consistency, availability, partition } = says;
+function Cap({ says: text }: { readonly says: CapMessages }) {
+  const words = useMessages();
+  const { scenario, slice } = useThrottledRun();
+  const { consistency, availability, partition } = text;
   const { declined, failed } = words.outcome;
   const sides = slice.groups.map(({ name }) => sideName(words, scenario, [name]));
   return (
-    <Panel title={says.title}>
+    <Panel title={text.title}>
       <dl className="cap-words">
         <Word
           letter="C"
           {...consistency}
-          run={says.run}
-          shown={<Story says={says} slice={slice} />}
+          run={text.run}
+          shown={<ConsistencyEvidence says={text} slice={slice} />}
         />
         <Word
           letter="A"
           {...availability}
           also={availability.also({ declined, failed })}
-          run={says.run}
-          shown={<Answered says={says} slice={slice} />}
+          run={text.run}
+          shown={<AvailabilityEvidence says={text} slice={slice} />}
         />
         <Word
           letter="P"
           {...partition}
-          run={says.run}
-          shown={sides.length > 1 ? says.parts({ sides }) : says.whole}
+          run={text.run}
+          shown={sides.length > 1 ? text.parts({ sides }) : text.whole}
         />
       </dl>
-      <p>{says.choice}</p>
+      <p>{text.choice}</p>
       <dl className="cap-rules">
         {LETTERED.map((mode) => (
           <div key={mode}>
             <dt>{words.rules[mode].term}</dt>
-            <dd>{says.gives[mode]}</dd>
+            <dd>{text.gives[mode]}</dd>
           </div>
         ))}
       </dl>
@@ -86,36 +86,40 @@ function Word(props: {
   );
 }
 
-interface Seen {
+interface EvidenceProps {
   readonly says: CapMessages;
-  readonly slice: Slice;
+  readonly slice: RunSummary;
 }
 
-function Story({ says, slice }: Seen) {
-  const answers = answersOf(slice.operations);
+function ConsistencyEvidence({ says: text, slice }: EvidenceProps) {
+  const answers = operationsWithReplies(slice.operations);
   const bad = slice.violations.map(({ blame }) => blame);
   if (bad.length > 0) {
     return (
-      <Behind n={bad.length} ids={() => bad}>
-        {says.contradict({ bad: bad.length, of: answers.length })}
-      </Behind>
+      <OperationsLink n={bad.length} ids={() => bad}>
+        {text.contradict({ bad: bad.length, of: answers.length })}
+      </OperationsLink>
     );
   }
-  if (slice.verdict === 'unknown') return says.notKnown;
+  if (slice.verdict === 'unknown') return text.notKnown;
   return (
-    <Behind n={answers.length} ids={() => answers.map(({ id }) => id)} otherwise={says.noAnswers}>
-      {says.fits({ of: answers.length })}
-    </Behind>
+    <OperationsLink
+      n={answers.length}
+      ids={() => answers.map(({ id }) => id)}
+      otherwise={text.noAnswers}
+    >
+      {text.fits({ of: answers.length })}
+    </OperationsLink>
   );
 }
 
-/** As the theorem counts: every running copy that was asked, however far it is cut off. */
-function Answered({ says, slice }: Seen) {
+/** Availability as the theorem defines it: every request to a running replica counts, even a partitioned one. */
+function AvailabilityEvidence({ says: text, slice }: EvidenceProps) {
   const { answered, closed } = slice.formal.total;
   const n = closed - answered;
   return (
-    <Behind n={closed} ids={() => markedIds(slice, 'total')} otherwise={says.notAsked}>
-      {n === 0 ? says.answered({ of: closed }) : says.unanswered({ n, of: closed })}
-    </Behind>
+    <OperationsLink n={closed} ids={() => markedIds(slice, 'total')} otherwise={text.notAsked}>
+      {n === 0 ? text.answered({ of: closed }) : text.unanswered({ n, of: closed })}
+    </OperationsLink>
   );
 }

@@ -1,4 +1,4 @@
-import type { Rows } from '../record.ts';
+import type { PanelMenuRows } from '../panel-types.ts';
 
 export const rows = {
   cap: {
@@ -9,4 +9,4 @@ export const rows = {
       hi: { title: 'C, A और P का मतलब', means: 'हर एक, इस रन की मिसाल के साथ' },
     },
   },
-} satisfies Rows;
+} satisfies PanelMenuRows;

@@ -1,11 +1,11 @@
 /** Cases by kind: who, where, when and how much. What is not listed has a row, so that the column adds up. */
 import { useState } from 'react';
 import type { Case, CaseGroup, NamedReading } from '../../../engine/internal.ts';
-import { lookedAt, sights } from '../../../store/run/looked.ts';
-import { count, moment, rupees } from '../../../words/format.ts';
-import type { ControlMessages } from '../../../words/load-controls.ts';
-import { personName, placeName } from '../../../words/names.ts';
-import { useActions, useApp, useWords } from '../../base/context.ts';
+import { focusOf, focusOptions } from '../../../store/run/focus.ts';
+import { count, moment, rupees } from '../../../i18n/format.ts';
+import type { ControlMessages } from '../../../i18n/load-controls.ts';
+import { personName, placeName } from '../../../i18n/names.ts';
+import { useActions, useApp, useMessages } from '../../base/context.ts';
 
 /** Rows of one kind before somebody asks for more. */
 const FEW = 4;
@@ -26,7 +26,7 @@ export function CaseTable(props: {
   readonly groups: readonly CaseGroup[];
 }) {
   const { says, reading, title, groups } = props;
-  const isMoney = useApp(({ scenario }) => lookedAt(scenario).kept === 'rupees');
+  const isMoney = useApp(({ scenario }) => focusOf(scenario).kept === 'rupees');
   const isAmount =
     reading.unit === 'rupees' || ('measure' in reading && reading.measure === 'stored');
   const hasAmounts = isAmount || (isMoney && groups.some(({ amount }) => amount !== 0));
@@ -100,13 +100,13 @@ function Group({ says, format, group }: Printing & { readonly group: CaseGroup }
 }
 
 function Lines({ says, format, one }: Printing & { readonly one: Case }) {
-  const words = useWords();
+  const words = useMessages();
   const { look, lookAt, play } = useActions();
   const { key, operations, before, postedAt } = one;
   // The service that the map can show this key of: a card's sale is made at a terminal, but kept by the issuer.
   const service = useApp(
     ({ scenario }) =>
-      sights(scenario).find(
+      focusOptions(scenario).find(
         ({ settings, isFlow }) => !isFlow && Object.hasOwn(settings.initial, key),
       )?.service,
   );

@@ -1,12 +1,12 @@
 /** The cases behind one reading of the scoreboard, added up, priced, and with the readings related to it. */
 import { useId, useState } from 'react';
 import type { NamedReading } from '../../../engine/internal.ts';
-import { count, rupees } from '../../../words/format.ts';
-import { loadControls } from '../../../words/load-controls.ts';
-import type { ControlMessages } from '../../../words/load-controls.ts';
+import { count, rupees } from '../../../i18n/format.ts';
+import { loadControls } from '../../../i18n/load-controls.ts';
+import type { ControlMessages } from '../../../i18n/load-controls.ts';
 import { useScreen, useShell } from '../../base/context.ts';
 import { textOf } from '../../base/controls.ts';
-import { usePanelPart } from '../../base/late.ts';
+import { usePanelChunk } from '../../base/lazy.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { useScoreboard } from '../../base/scoreboard.ts';
 import { formatReading, useCases, useReadings } from '../../base/system.ts';
@@ -21,7 +21,7 @@ const isReconciliation = (reading: NamedReading | undefined): boolean =>
   reading.kind === undefined;
 
 export function CasesPanel() {
-  const says = usePanelPart(loadControls)?.cases;
+  const says = usePanelChunk(loadControls)?.cases;
   const shell = useShell();
   const { rows, readings, labelOf } = useScoreboard(says);
   const chosen = useScreen(({ cases }) => cases);

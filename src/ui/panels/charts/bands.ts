@@ -1,4 +1,4 @@
-/** What was broken when: the faults of a run as spans, one list a kind, from what was scripted and done. */
+/** Derives a run's fault intervals, per kind, from its scripted and user interventions. */
 import type { Intervention, Micros, Run, Scenario } from '../../../engine/index.ts';
 
 export const BAND_KINDS = [
@@ -16,50 +16,52 @@ export type BandKind = (typeof BAND_KINDS)[number];
 export interface Band {
   readonly kind: BandKind;
   readonly from: Micros;
-  /** The moment on screen where it has not ended. */
+  /** The end time, or the playhead if the fault is still active. */
   readonly to: Micros;
   readonly open: boolean;
 }
 
-/** One thing that breaks or is mended at a moment. */
-interface Turn {
+/** A fault on one target starting (`on`) or ending. */
+interface FaultChange {
   readonly at: Micros;
   readonly kind: BandKind;
   readonly what: string;
   readonly on: boolean;
 }
 
-/** Spans in which at least one thing of the kind was broken, up to `now`. */
+/** The intervals up to `now` in which at least one fault of each kind was active. */
 export function bandsOf(scenario: Scenario, run: Run, now: Micros): readonly Band[] {
-  const acts = [...scenario.timeline, ...run.interventions].toSorted((a, b) => a.at - b.at);
-  const turns = felt(acts)
-    .flatMap((act) => turnsOf(scenario, act))
+  const interventions = [...scenario.timeline, ...run.interventions].toSorted(
+    (a, b) => a.at - b.at,
+  );
+  const changes = withoutNoOpPauses(interventions)
+    .flatMap((intervention) => faultChangesOf(scenario, intervention))
     .filter(({ at }) => at <= now)
     .toSorted((a, b) => a.at - b.at);
   return BAND_KINDS.flatMap((kind) =>
     spans(
       kind,
-      turns.filter((turn) => turn.kind === kind),
+      changes.filter((change) => change.kind === kind),
       now,
     ),
   );
 }
 
-/** Without the pauses of copies that were down: they paused nothing. */
-function felt(acts: readonly Intervention[]): readonly Intervention[] {
+/** Drops pauses of crashed replicas, which have no effect. */
+function withoutNoOpPauses(interventions: readonly Intervention[]): readonly Intervention[] {
   const down = new Set<string>();
-  return acts.filter((act) => {
-    if (act.kind === 'crash') down.add(act.host);
-    if (act.kind === 'restart') down.delete(act.host);
-    return act.kind !== 'pause' || !down.has(act.host);
+  return interventions.filter((intervention) => {
+    if (intervention.kind === 'crash') down.add(intervention.host);
+    if (intervention.kind === 'restart') down.delete(intervention.host);
+    return intervention.kind !== 'pause' || !down.has(intervention.host);
   });
 }
 
-function spans(kind: BandKind, turns: readonly Turn[], now: Micros): readonly Band[] {
+function spans(kind: BandKind, changes: readonly FaultChange[], now: Micros): readonly Band[] {
   const found: Band[] = [];
   const broken = new Set<string>();
   let from = 0;
-  for (const { at, what, on } of turns) {
+  for (const { at, what, on } of changes) {
     const before = broken.size;
     if (on) broken.add(what);
     else broken.delete(what);
@@ -70,37 +72,58 @@ function spans(kind: BandKind, turns: readonly Turn[], now: Micros): readonly Ba
   return found;
 }
 
-function turnsOf(scenario: Scenario, act: Intervention): readonly Turn[] {
-  const { at } = act;
-  const turn = (kind: BandKind, what: string, on: boolean): Turn => ({ at, kind, what, on });
-  switch (act.kind) {
+function faultChangesOf(scenario: Scenario, intervention: Intervention): readonly FaultChange[] {
+  const { at } = intervention;
+  const change = (kind: BandKind, what: string, on: boolean): FaultChange => ({
+    at,
+    kind,
+    what,
+    on,
+  });
+  switch (intervention.kind) {
     case 'cut':
     case 'heal':
-      return act.fibres.map((fibre) => turn('cut', fibre, act.kind === 'cut'));
+      return intervention.fibres.map((fibre) => change('cut', fibre, intervention.kind === 'cut'));
     case 'crash':
-      // A paused copy that crashes is down, and runs once it has been restarted.
-      return [turn('down', act.host, true), turn('paused', act.host, false)];
+      // A crash clears a pause: after a restart the replica runs normally.
+      return [change('down', intervention.host, true), change('paused', intervention.host, false)];
     case 'restart':
-      return [turn('down', act.host, false)];
+      return [change('down', intervention.host, false)];
     case 'pause':
     case 'resume':
-      return [turn('paused', act.host, act.kind === 'pause')];
+      return [change('paused', intervention.host, intervention.kind === 'pause')];
     case 'block':
     case 'unblock':
-      return act.pairs.map((pair) => turn('blocked', pair.join('/'), act.kind === 'block'));
+      return intervention.pairs.map((pair) =>
+        change('blocked', pair.join('/'), intervention.kind === 'block'),
+      );
     case 'hold':
     case 'release':
-      return act.pairs.map((pair) => turn('held', pair.join('/'), act.kind === 'hold'));
+      return intervention.pairs.map((pair) =>
+        change('held', pair.join('/'), intervention.kind === 'hold'),
+      );
     case 'storm':
-      // Each storm is a thing of its own: a later one over the same cable outlasts it.
+      // Storms are keyed by start time, so that one storm's end does not end a later one on the same link.
       return [
-        turn('storm', `${at}`, true),
-        { ...turn('storm', `${at}`, false), at: at + act.duration },
+        change('storm', `${at}`, true),
+        { ...change('storm', `${at}`, false), at: at + intervention.duration },
       ];
     case 'set':
-      return [turn('slow', act.path, act.value !== usual(scenario, act.path))];
+      return [
+        change(
+          'slow',
+          intervention.path,
+          intervention.value !== usual(scenario, intervention.path),
+        ),
+      ];
     case 'skew':
-      return [turn('skew', act.host, act.offset !== usualClock(scenario, act.host))];
+      return [
+        change(
+          'skew',
+          intervention.host,
+          intervention.offset !== usualClock(scenario, intervention.host),
+        ),
+      ];
     case 'invoke':
     case 'move':
     case 'members':
@@ -111,12 +134,12 @@ function turnsOf(scenario: Scenario, act: Intervention): readonly Turn[] {
   }
 }
 
-/** What the scenario itself has for a field that hands may set. */
+/** The scenario's own value of a field that `set` interventions can change. */
 function usual(scenario: Scenario, path: string): number {
   const [, id, field] = path.split('.');
   return field === 'loss' ? (scenario.fibres.find((fibre) => fibre.id === id)?.loss ?? 0) : 0;
 }
 
-/** How far a copy's clock is off by the scenario itself. */
+/** A replica's clock offset as configured in the scenario. */
 const usualClock = (scenario: Scenario, host: string): Micros =>
   scenario.hosts.find(({ id }) => id === host)?.clockOffset ?? 0;

@@ -1,21 +1,21 @@
 /**
- * Time on the charts: whole seconds, or as many of them as leave few enough columns to read. All
- * charts of a run share these, so that one moment stands under itself in each.
+ * Splits time into chart columns of one or more whole seconds, few enough to read. All charts of a run share the
+ * columns, so they line up vertically.
  */
 import type { Micros, OperationRecord } from '../../../engine/index.ts';
 
 const SECOND: Micros = 1_000_000;
 const COLUMNS_MAX = 60;
-/** A run just begun is not drawn as one broad column. */
+/** Minimum columns drawn, so that a new run is not one wide column. */
 const COLUMNS_MIN = 8;
 
 export interface Columns {
   readonly now: Micros;
-  /** Width of one, in micros: 1, 2, 4 ... seconds, so that samples fall on their edges. */
+  /** Column width in microseconds: 1, 2, 4 ... seconds, so that samples fall on column edges. */
   readonly step: Micros;
-  /** Columns that have begun. */
+  /** Number of columns that have started by `now`. */
   readonly begun: number;
-  /** Columns that are drawn. */
+  /** Number of columns drawn, including empty future columns. */
   readonly drawn: number;
 }
 
@@ -26,12 +26,12 @@ export function columnsOf(now: Micros): Columns {
   return { now, step, begun, drawn: Math.max(COLUMNS_MIN, begun) };
 }
 
-/** The column of a moment; one that falls on an edge belongs to the column it ends. */
+/** The column containing a time. A time on an edge belongs to the earlier column. */
 export function columnAt({ step }: Columns, at: Micros): number {
   return Math.max(0, Math.ceil(at / step) - 1);
 }
 
-/** The operations that were over in each column, oldest first. */
+/** Groups finished operations by the column in which they finished, oldest first. */
 export function closedByColumn(
   columns: Columns,
   operations: readonly OperationRecord[],
@@ -43,7 +43,7 @@ export function closedByColumn(
   return closed;
 }
 
-/** The smallest value that at least `share` of them do not exceed (nearest rank); null of none. */
+/** The nearest-rank quantile `share` of `values`, or null if there are none. */
 export function quantileOf(values: readonly number[], share: number): number | null {
   const ascending = values.toSorted((a, b) => a - b);
   return ascending[Math.max(1, Math.ceil(share * ascending.length)) - 1] ?? null;

@@ -1,27 +1,27 @@
-/** The charts of divergence and of messages: what each draws, prints and reads aloud. */
-import { count } from '../../../words/format.ts';
+/** The divergence chart and the message-rate chart. */
+import { count } from '../../../i18n/format.ts';
 import type { Measures } from '../../../engine/index.ts';
-import { Chart } from './frame.tsx';
-import type { Shared } from './frame.tsx';
-import { Lines } from './lines.tsx';
+import { ChartFrame } from './frame.tsx';
+import type { SharedChartState } from './frame.tsx';
+import { SeriesLines } from './lines.tsx';
 import type { Series } from './lines.tsx';
 import { heightsOf } from './plot.ts';
-import { apartOf, messagesOf } from './series.ts';
+import { divergenceSeries, messagesOf } from './series.ts';
 
 const LINES = 120;
 const longest = (names: readonly string[]): number => Math.max(...names.map((name) => name.length));
-/** The newest column is not over: what is not known of it may still come. */
-const nothing = ({ meters, columns }: Shared, column: number): string =>
+/** Text for a missing value: "not yet" if the column is still in progress, otherwise "none". */
+const missingValueText = ({ meters, columns }: SharedChartState, column: number): string =>
   columns.now < (column + 1) * columns.step ? meters.charts.notYet : meters.charts.none;
 
-/** One chart of lines: all its series on one scale. */
+/** A line chart with all series on one scale. */
 function LineChart(props: {
-  readonly shared: Shared;
+  readonly shared: SharedChartState;
   readonly title: string;
   readonly foot: string;
   readonly series: readonly Series[];
   readonly whole: boolean;
-  /** On the axis, and in full. */
+  /** `tick` formats axis labels; `print` formats full values. */
   readonly tick: (value: number) => string;
   readonly print: (value: number) => string;
 }) {
@@ -31,7 +31,7 @@ function LineChart(props: {
     ...series.flatMap(({ values }) => values.map((value) => value ?? 0)),
   );
   return (
-    <Chart
+    <ChartFrame
       shared={shared}
       title={props.title}
       plot={LINES}
@@ -41,11 +41,11 @@ function LineChart(props: {
       cells={(column) =>
         series.map(({ values }) => {
           const value = values[column] ?? null;
-          return value === null ? nothing(shared, column) : props.print(value);
+          return value === null ? missingValueText(shared, column) : props.print(value);
         })
       }
       renderPlot={(plot) => (
-        <Lines
+        <SeriesLines
           plot={plot}
           heights={heightsOf(plot, greatest, props.whole)}
           series={series}
@@ -56,15 +56,15 @@ function LineChart(props: {
   );
 }
 
-export function ApartChart({
+export function DivergenceChart({
   shared,
   samples,
 }: {
-  readonly shared: Shared;
+  readonly shared: SharedChartState;
   readonly samples: Measures['samples'];
 }) {
   const { charts } = shared.meters;
-  const { behind, keys } = apartOf(shared.columns, samples);
+  const { behind, keys } = divergenceSeries(shared.columns, samples);
   return (
     <LineChart
       shared={shared}
@@ -85,7 +85,7 @@ export function MessagesChart({
   shared,
   samples,
 }: {
-  readonly shared: Shared;
+  readonly shared: SharedChartState;
   readonly samples: Measures['samples'];
 }) {
   const { charts } = shared.meters;

@@ -1,65 +1,65 @@
 /**
- * What every chart has around its lines: its name, the faults as bands, the moment that is read (by
- * finger, mouse or keys), what it says, the operations behind it, and the same as a table.
+ * The frame shared by all charts: title, fault bands, column selection (touch, mouse or keys), the selected
+ * column's values and operations, and a table view.
  */
 import { useId, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
 import type { OperationRecord } from '../../../engine/index.ts';
-import type { MeterMessages } from '../../../words/load-meters.ts';
+import type { MeterMessages } from '../../../i18n/load-meters.ts';
 import { RowTable } from '../../base/facts.tsx';
-import { useStageSize } from '../../map/use-stage-size.ts';
-import { Behind } from '../meters/behind.tsx';
+import { useViewportSize } from '../../map/use-viewport-size.ts';
+import { OperationsLink } from '../meters/operations-link.tsx';
 import { idsOf } from '../meters/ids.ts';
 import type { Band } from './bands.ts';
 import type { Columns } from './buckets.ts';
-import { laneY, lanesOf, plotOf, widthOf } from './plot.ts';
+import { stripRowY, faultStripRows, plotOf, widthOf } from './plot.ts';
 import type { Plot } from './plot.ts';
 import { Seconds } from './seconds.tsx';
 import './charts.css';
 
-/** What all charts of a drawer share: the columns, the faults, and the column that is read. */
-export interface Shared {
+/** State shared by all charts in a panel: the columns, the faults and the selected column. */
+export interface SharedChartState {
   readonly meters: MeterMessages;
   readonly columns: Columns;
   readonly bands: readonly Band[];
-  /** When contradictions were found. */
+  /** Times at which violations were detected. */
   readonly clashes: readonly number[];
-  /** Null: the newest. */
+  /** The selected column. Null follows the newest column. */
   readonly read: number | null;
   readonly onRead: (column: number | null) => void;
-  /** The operations that were over in each column. */
+  /** The operations that finished in each column. */
   readonly operations: readonly (readonly OperationRecord[])[];
 }
 
-export interface ChartProps {
-  readonly shared: Shared;
+export interface ChartFrameProps {
+  readonly shared: SharedChartState;
   readonly title: string;
-  /** Height of the lines alone, and letters that stand to their right, in pixels and letters. */
+  /** `plot`: height of the plot area in pixels. `label`: characters reserved to its right. */
   readonly plot: number;
   readonly label: number;
   readonly foot: string;
   readonly heads: readonly string[];
-  /** What the table says of a column; the chart reads the same aloud. */
+  /** A column's values as text, for both the table and the chart's accessible value. */
   readonly cells: (column: number) => readonly string[];
   readonly renderPlot: (plot: Plot) => ReactNode;
 }
 
 const NARROW = { width: 340, height: 200 };
 
-/** "12–13" seconds; the newest column ends at the moment on screen. */
-function spanText({ meters, columns }: Shared, column: number): string {
+/** A column's time range in seconds, such as "12–13". */
+function spanText({ meters, columns }: SharedChartState, column: number): string {
   const from = (column * columns.step) / 1_000_000;
   return meters.charts.span({ from, to: from + columns.step / 1_000_000 });
 }
 
-function faultsIn({ meters, columns, bands }: Shared, column: number): string {
+function faultsIn({ meters, columns, bands }: SharedChartState, column: number): string {
   const [from, to] = [column * columns.step, (column + 1) * columns.step];
   const kinds = bands.filter((band) => band.from < to && band.to > from).map(({ kind }) => kind);
   const names = [...new Set(kinds)].map((kind) => meters.charts.bands[kind]);
   return names.length === 0 ? meters.charts.whole : meters.list({ items: names });
 }
 
-export function Chart(props: ChartProps) {
+export function ChartFrame(props: ChartFrameProps) {
   const { shared, title } = props;
   const { charts } = shared.meters;
   const [asTable, setAsTable] = useState(false);
@@ -71,19 +71,19 @@ export function Chart(props: ChartProps) {
         <button
           type="button"
           className="link"
-          // There are four of them: each says whose it is, after the words it shows.
+          // There are four such buttons, so each accessible name adds its chart's title after the visible text.
           aria-label={`${asTable ? charts.chart : charts.table}: ${title}`}
           onClick={() => setAsTable(!asTable)}
         >
           {asTable ? charts.chart : charts.table}
         </button>
       </figcaption>
-      {asTable ? <Twin {...props} /> : <Drawn {...props} />}
+      {asTable ? <TableView {...props} /> : <PlotView {...props} />}
     </figure>
   );
 }
 
-function Twin({ shared, title, heads, cells }: ChartProps) {
+function TableView({ shared, title, heads, cells }: ChartFrameProps) {
   const { charts } = shared.meters;
   return (
     <RowTable
@@ -97,21 +97,21 @@ function Twin({ shared, title, heads, cells }: ChartProps) {
   );
 }
 
-function Drawn(props: ChartProps) {
+function PlotView(props: ChartFrameProps) {
   const { shared, title, heads, cells } = props;
   const { meters, columns } = shared;
   const place = useRef<HTMLDivElement>(null);
-  const { width } = useStageSize(place, NARROW);
+  const { width } = useViewportSize(place, NARROW);
   const kinds = new Set(shared.bands.map(({ kind }) => kind)).size;
   const size = { width, plot: props.plot, label: props.label };
-  const clashes = clashesOf(shared, plotOf(columns, size, 0));
-  const plot = plotOf(columns, size, kinds + clashes.lanes);
+  const violations = violationLayoutOf(shared, plotOf(columns, size, 0));
+  const plot = plotOf(columns, size, kinds + violations.lanes);
   const column = Math.min(shared.read ?? columns.begun - 1, columns.begun - 1);
   const values = cells(column).map((value, i) =>
     meters.charts.named({ name: heads[i] ?? '', value }),
   );
   const faults = faultsIn(shared, column);
-  const said = [
+  const readout = [
     spanText(shared, column),
     ...values,
     ...(faults === meters.charts.whole ? [] : [faults]),
@@ -123,7 +123,7 @@ function Drawn(props: ChartProps) {
       <div className="chart-place" ref={place} style={{ height: plot.height }}>
         <svg width={plot.width} height={plot.height} aria-hidden="true">
           <Bands shared={shared} plot={plot} />
-          <Clashes shared={shared} clashes={clashes} lane={kinds} />
+          <ViolationMarks shared={shared} clashes={violations} lane={kinds} />
           <rect
             className="chart-read"
             data-held={shared.read !== null}
@@ -143,7 +143,7 @@ function Drawn(props: ChartProps) {
           value={column}
           disabled={last === 0}
           aria-label={title}
-          aria-valuetext={said.join(', ')}
+          aria-valuetext={readout.join(', ')}
           style={{
             left: plot.middle(0) - 1,
             width: Math.max(2, plot.middle(last) - plot.middle(0) + 2),
@@ -158,10 +158,10 @@ function Drawn(props: ChartProps) {
       </div>
       <p className="chart-foot">{props.foot}</p>
       <p className="chart-says">
-        <b>{said[0]}</b> {said.slice(1).join(' · ')}{' '}
-        <Behind n={closed.length} ids={() => idsOf(closed)}>
+        <b>{readout[0]}</b> {readout.slice(1).join(' · ')}{' '}
+        <OperationsLink n={closed.length} ids={() => idsOf(closed)}>
           {meters.show({ n: closed.length })}
-        </Behind>{' '}
+        </OperationsLink>{' '}
         {shared.read !== null && (
           <button type="button" className="number" onClick={() => shared.onRead(null)}>
             {meters.charts.newest}
@@ -172,14 +172,14 @@ function Drawn(props: ChartProps) {
   );
 }
 
-/** Grey over the whole height, and named in a lane of its own: the kinds are told apart by words. */
-function Bands({ shared, plot }: { readonly shared: Shared; readonly plot: Plot }) {
+/** Draws faults as grey full-height bands, with a labelled row per kind, since colour does not distinguish them. */
+function Bands({ shared, plot }: { readonly shared: SharedChartState; readonly plot: Plot }) {
   const { bands } = shared.meters.charts;
-  return lanesOf(plot, shared.bands, (kind) => bands[kind]).map((lane) => (
-    <g key={lane.name}>
-      {lane.bars.map((bar) => (
+  return faultStripRows(plot, shared.bands, (kind) => bands[kind]).map((row) => (
+    <g key={row.name}>
+      {row.bars.map((bar) => (
         <g key={bar.x} className="chart-band">
-          <rect x={bar.x} y={lane.y} width={bar.width} height={14} />
+          <rect x={bar.x} y={row.y} width={bar.width} height={14} />
           <rect
             className="chart-veil"
             x={bar.x}
@@ -188,27 +188,30 @@ function Bands({ shared, plot }: { readonly shared: Shared; readonly plot: Plot 
             height={plot.bottom - plot.top}
           />
           <path
-            d={`M${bar.x},${lane.y}V${plot.bottom}${bar.open ? '' : `M${bar.x + bar.width},${lane.y}V${plot.bottom}`}`}
+            d={`M${bar.x},${row.y}V${plot.bottom}${bar.open ? '' : `M${bar.x + bar.width},${row.y}V${plot.bottom}`}`}
           />
         </g>
       ))}
-      <text x={lane.label.x} y={lane.y + 11} textAnchor={lane.label.anchor}>
-        {lane.name}
+      <text x={row.label.x} y={row.y + 11} textAnchor={row.label.anchor}>
+        {row.name}
       </text>
     </g>
   ));
 }
 
-interface Found {
-  /** Where contradictions were found, one a few pixels. */
+interface ViolationLayout {
+  /** X positions of the violations, merged to at most one per 6 px. */
   readonly at: readonly number[];
   readonly label: { readonly x: number; readonly anchor: 'start' | 'end' };
-  /** None, one, or two where the name has no room beside the crosses. */
+  /** Rows needed: 0 without violations, 2 if the label does not fit beside the crosses, otherwise 1. */
   readonly lanes: 0 | 1 | 2;
 }
 
-function clashesOf({ clashes, meters }: Shared, plot: Plot): Found {
-  const at = [...new Set(clashes.map((time) => Math.round(plot.x(time) / 6) * 6))];
+function violationLayoutOf(
+  { clashes: violations, meters }: SharedChartState,
+  plot: Plot,
+): ViolationLayout {
+  const at = [...new Set(violations.map((time) => Math.round(plot.x(time) / 6) * 6))];
   const [first, last] = [at[0] ?? 0, at.at(-1) ?? 0];
   const room = widthOf(meters.charts.contradiction) + 12;
   if (last + room < plot.width) {
@@ -219,25 +222,25 @@ function clashesOf({ clashes, meters }: Shared, plot: Plot): Found {
     : { at, label: { x: plot.left, anchor: 'start' }, lanes: 2 };
 }
 
-/** A cross where a contradiction was found, named once. */
-function Clashes({
+/** Draws a cross at each violation, with one label for all. */
+function ViolationMarks({
   shared,
-  clashes,
-  lane,
+  clashes: violations,
+  lane: row,
 }: {
-  readonly shared: Shared;
-  readonly clashes: Found;
+  readonly shared: SharedChartState;
+  readonly clashes: ViolationLayout;
   readonly lane: number;
 }) {
-  const { at, label, lanes } = clashes;
-  if (lanes === 0) return null;
-  const y = laneY(lane + lanes - 1) + 7;
+  const { at, label, lanes: rowCount } = violations;
+  if (rowCount === 0) return null;
+  const y = stripRowY(row + rowCount - 1) + 7;
   return (
     <g className="chart-clashes">
       {at.map((x) => (
         <path key={x} d={`M${x - 3},${y - 4}l6,8m0,-8l-6,8`} />
       ))}
-      <text x={label.x} y={laneY(lane) + 11} textAnchor={label.anchor}>
+      <text x={label.x} y={stripRowY(row) + 11} textAnchor={label.anchor}>
         {shared.meters.charts.contradiction}
       </text>
     </g>

@@ -1,4 +1,4 @@
-/** Lines that differ in dash and mark, each named at its end; colour tells nothing that they do not. */
+/** Chart lines distinguished by dash pattern, marker and an end label, so that colour is never the only cue. */
 import { line } from 'd3';
 import type { Heights, Plot } from './plot.ts';
 import { spread } from './plot.ts';
@@ -6,7 +6,7 @@ import type { Values } from './series.ts';
 
 export interface Series {
   readonly name: string;
-  /** At the end of its line. */
+  /** The short name shown at the end of the line. */
   readonly short: string;
   readonly values: Values;
 }
@@ -16,11 +16,11 @@ interface Point {
   readonly value: number | null;
 }
 
-/** A column of few is marked; of many, only what no line reaches. */
+/** With fewer columns than this, every point has a marker; otherwise only isolated points and the last point do. */
 const MARKED_BELOW = 20;
 const MARKS = ['ring', 'square', 'cross'] as const;
 
-export function Lines({
+export function SeriesLines({
   plot,
   heights,
   series,
@@ -53,7 +53,7 @@ export function Lines({
           <OneLine plot={plot} heights={heights} values={values} mark={MARKS[i] ?? 'ring'} />
         </g>
       ))}
-      {/* Over every line: a later one's mark would lie on them. */}
+      {/* Labels are drawn after all lines, so that a later series' markers do not cover them. */}
       {series.map(({ name, short }, i) => (
         <g key={name} className={`chart-series chart-series-${i + 1}`}>
           {ends[i]! >= 0 && (

@@ -1,14 +1,14 @@
-/** Where things lie on a chart: both scales, the columns, and labels that keep clear of each other. */
+/** Chart geometry: both scales, the columns, and non-overlapping labels. */
 import { scaleLinear } from 'd3';
 import type { Band } from './bands.ts';
 import type { Columns } from './buckets.ts';
 
-/** Pixels; text on the charts is 12 to 13 px high. */
+/** Sizes in pixels. Chart text is 12 to 13 px high. */
 const LEFT = 38;
 const FOOT = 22;
-const LANE = 18;
+const ROW_HEIGHT = 18;
 const LETTER = 6.6;
-/** A good guess at a text's width, on the wide side. */
+/** Estimates a text's width in pixels, erring on the wide side. */
 export const widthOf = (text: string): number => text.length * LETTER;
 const LABEL_GAP = 15;
 
@@ -19,21 +19,21 @@ export interface Plot {
   readonly right: number;
   readonly top: number;
   readonly bottom: number;
-  /** Width of a column. */
+  /** Width of a column in pixels. */
   readonly column: number;
-  /** Of a moment in micros. */
+  /** Maps a time in microseconds to an x position. */
   readonly x: (at: number) => number;
   readonly middle: (column: number) => number;
   readonly ticks: readonly { readonly x: number; readonly seconds: number }[];
 }
 
-/** `label`: letters that must fit to the right of the lines. */
+/** `size.label` is the number of characters that must fit to the right of the plot. */
 export function plotOf(
   columns: Columns,
   size: { readonly width: number; readonly plot: number; readonly label: number },
-  lanes: number,
+  rows: number,
 ): Plot {
-  const top = 8 + lanes * LANE;
+  const top = 8 + rows * ROW_HEIGHT;
   const right = Math.max(LEFT + 40, size.width - Math.max(14, size.label * LETTER + 10));
   const seconds = (columns.drawn * columns.step) / 1_000_000;
   const scale = scaleLinear([0, seconds], [LEFT, right]);
@@ -60,7 +60,7 @@ export interface Heights {
   readonly ticks: readonly number[];
 }
 
-/** From nought to above the greatest value; `whole`: things that cannot be halved. */
+/** The y scale, from zero to above the greatest value. If `whole`, ticks are integers only. */
 export function heightsOf(plot: Plot, greatest: number, whole: boolean): Heights {
   const top = Math.max(greatest, whole ? 2 : 1);
   const scale = scaleLinear([0, top], [plot.bottom, plot.top + 4]).nice(3);
@@ -68,14 +68,14 @@ export function heightsOf(plot: Plot, greatest: number, whole: boolean): Heights
   return { y: (value) => scale(value), ticks };
 }
 
-/** The same heights, moved apart where two labels would touch, within `bottom`. */
+/** Moves label y positions apart so that no two overlap and none is below `bottom`. */
 export function spread(wanted: readonly number[], bottom: number): readonly number[] {
   const order = wanted.map((y, index) => ({ y, index })).toSorted((a, b) => a.y - b.y);
   const placed: number[] = [];
   order.forEach(({ y }, rank) => {
     placed.push(Math.max(y, rank === 0 ? -Infinity : placed[rank - 1]! + LABEL_GAP));
   });
-  // What was pushed below the plot pushes back up.
+  // Labels pushed below the plot are moved back up, along with those above them.
   for (let rank = placed.length - 1, limit = bottom; rank >= 0; rank--, limit -= LABEL_GAP) {
     placed[rank] = Math.min(placed[rank]!, limit);
   }
@@ -84,22 +84,22 @@ export function spread(wanted: readonly number[], bottom: number): readonly numb
   return found;
 }
 
-export interface Lane {
+export interface FaultStripRow {
   readonly y: number;
   readonly name: string;
   readonly bars: readonly { readonly x: number; readonly width: number; readonly open: boolean }[];
   readonly label: { readonly x: number; readonly anchor: 'start' | 'end' };
 }
 
-export const laneY = (lane: number): number => 4 + lane * LANE;
+export const stripRowY = (row: number): number => 4 + row * ROW_HEIGHT;
 
-/** Each kind of fault has a lane of its own above the plot, with its name beside or in its first bar. */
-export function lanesOf(
+/** Lays out one row above the plot per fault kind, with its name in or beside the first bar. */
+export function faultStripRows(
   plot: Plot,
   bands: readonly Band[],
   nameOf: (kind: Band['kind']) => string,
-): readonly Lane[] {
-  return [...new Set(bands.map(({ kind }) => kind))].map((kind, lane) => {
+): readonly FaultStripRow[] {
+  return [...new Set(bands.map(({ kind }) => kind))].map((kind, row) => {
     const bars = bands
       .filter((band) => band.kind === kind)
       .map(({ from, to, open }) => {
@@ -114,6 +114,6 @@ export function lanesOf(
       after + room <= plot.right + 30
         ? ({ x: after, anchor: 'start' } as const)
         : ({ x: first.x - 5, anchor: 'end' } as const);
-    return { y: laneY(lane), name, bars, label };
+    return { y: stripRowY(row), name, bars, label };
   });
 }

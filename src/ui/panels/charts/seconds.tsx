@@ -1,6 +1,6 @@
 import type { Plot } from './plot.ts';
 
-/** The axis of time below a plot. */
+/** The time axis below a plot. */
 export function Seconds({ plot }: { readonly plot: Plot }) {
   return (
     <g className="chart-axis">

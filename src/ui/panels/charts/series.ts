@@ -1,10 +1,10 @@
-/** What the charts draw, column by column: recounts of the operations, and the engine's samples. */
+/** Computes the charts' per-column series from the operations and the engine's samples. */
 import type { Measures, OperationRecord } from '../../../engine/index.ts';
-import { isAnswered } from '../../../store/run/recounts.ts';
+import { isAnsweredOperation } from '../../../store/run/recounts.ts';
 import { closedByColumn, columnAt, quantileOf } from './buckets.ts';
 import type { Columns } from './buckets.ts';
 
-/** One value a column; null where there is nothing to say. */
+/** One value per column; null where there is no data. */
 export type Values = readonly (number | null)[];
 
 export interface Strip {
@@ -14,7 +14,7 @@ export interface Strip {
   readonly closed: readonly number[];
 }
 
-/** A side or place of the network as the meter lists it. */
+/** A partition side or site, with its operations. */
 interface Row {
   readonly id: string;
   readonly name: string;
@@ -28,13 +28,13 @@ export function stripsOf(columns: Columns, rows: readonly Row[]): readonly Strip
       id,
       name,
       closed: closed.map((each) => each.length),
-      answered: closed.map((each) => each.filter(isAnswered).length),
+      answered: closed.map((each) => each.filter(isAnsweredOperation).length),
     };
   });
 }
 
-/** How long the ok operations took that ended in each column, in micros. */
-export function latencyOf(
+/** The p50 (`half`) and p99 (`most`) latency of the successful operations ending in each column, in microseconds. */
+export function latencySeries(
   columns: Columns,
   operations: readonly OperationRecord[],
 ): { readonly half: Values; readonly most: Values } {
@@ -49,7 +49,7 @@ export function latencyOf(
 
 type Samples = Measures['samples'];
 
-/** Messages per second; the newest column as far as it is sampled. */
+/** Messages per second. The newest column covers only the time sampled so far. */
 export function messagesOf(
   columns: Columns,
   { list }: Samples,
@@ -69,8 +69,8 @@ export function messagesOf(
   };
 }
 
-/** The most copies that were behind, and keys that differed, at any sample of a column. */
-export function apartOf(
+/** Per column, the maximum number of lagging replicas and of diverged keys in any sample. */
+export function divergenceSeries(
   columns: Columns,
   { list }: Samples,
 ): { readonly behind: Values; readonly keys: Values } {

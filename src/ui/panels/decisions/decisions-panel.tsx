@@ -4,26 +4,26 @@ import type { Micros } from '../../../engine/index.ts';
 import { readingsIn } from '../../../engine/internal.ts';
 import { changeDecision, decisionsOf, resetDecisions } from '../../../store/run/decisions.ts';
 import type { Decision } from '../../../store/run/decisions.ts';
-import { duration, wholeSeconds } from '../../../words/format.ts';
-import { loadDecisions } from '../../../words/load-decisions.ts';
-import type { DecisionMessages } from '../../../words/load-decisions.ts';
-import { loadHands } from '../../../words/load-hands.ts';
+import { duration, wholeSeconds } from '../../../i18n/format.ts';
+import { loadDecisions } from '../../../i18n/load-decisions.ts';
+import type { DecisionMessages } from '../../../i18n/load-decisions.ts';
+import { loadFaultMessages } from '../../../i18n/load-faults.ts';
 import { useActions, useApp, useShell } from '../../base/context.ts';
 import { textOf } from '../../base/controls.ts';
-import { usePanelPart } from '../../base/late.ts';
+import { usePanelChunk } from '../../base/lazy.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { storyTime } from '../../base/story-clock.ts';
 import { filled } from '../../base/system.ts';
 import { linkTerms } from '../../base/terms.tsx';
 import { useSampling } from '../../base/use-sampling.ts';
-import { actPhrase } from '../../told/time-phrases.ts';
-import { capital, tongueOf } from '../../told/tongue.ts';
+import { interventionPhrase } from '../../text/time-phrases.ts';
+import { capital, faultTextContext } from '../../text/fault-text-context.ts';
 import { useEnding } from '../systems/use-said.ts';
 import './decisions.css';
 
 export function DecisionsPanel() {
-  const says = usePanelPart(loadDecisions);
-  const hands = usePanelPart(loadHands);
+  const says = usePanelChunk(loadDecisions);
+  const hands = usePanelChunk(loadFaultMessages);
   const shell = useShell();
   const { tune, look } = useActions();
   const run = useApp((state) => state.run);
@@ -33,7 +33,7 @@ export function DecisionsPanel() {
   const ending = useEnding();
   if (!says || !hands) return null;
   const clock = shell.system?.record.clock;
-  const hand = tongueOf(shell.words, hands, scenario);
+  const hand = faultTextContext(shell.words, hands, scenario);
   const reset = resetDecisions(run);
   return (
     <Panel title={says.title}>
@@ -65,7 +65,8 @@ export function DecisionsPanel() {
             says={says}
             decision={decision}
             what={
-              textOf(shell, `decision.${decision.id}`) ?? capital(actPhrase({ hand }, decision))
+              textOf(shell, `decision.${decision.id}`) ??
+              capital(interventionPhrase({ hand }, decision))
             }
             seen={seen(decision)}
             onChange={(to) => tune([changeDecision(run, decision.id, to)])}

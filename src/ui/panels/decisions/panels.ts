@@ -1,5 +1,5 @@
-import type { Panels } from '../record.ts';
+import type { PanelSources } from '../panel-types.ts';
 
-export const panels: Panels = {
+export const panels: PanelSources = {
   decisions: { fetch: async () => (await import('./decisions-panel.tsx')).DecisionsPanel },
 };

@@ -1,7 +1,7 @@
-import type { Rows } from '../record.ts';
+import type { PanelMenuRows } from '../panel-types.ts';
 
 export const rows = {
   decisions: {
     label: { en: { title: 'Decisions' }, 'hi-Latn': { title: 'Faisle' }, hi: { title: 'फ़ैसले' } },
   },
-} satisfies Rows;
+} satisfies PanelMenuRows;

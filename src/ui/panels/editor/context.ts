@@ -1,41 +1,41 @@
-/** What every part of the editor asks for: the draft, what is wrong with it, and its words. */
+/** The context shared by all editor components: the draft, its problems and the messages. */
 import { createContext, use } from 'react';
 import { useStore } from 'zustand';
 import type { Scenario } from '../../../engine/index.ts';
-import type { Doubt, Problem } from '../../../store/draft/draft.ts';
-import type { Editing, Editor } from '../../../store/draft/editing.ts';
-import type { EditorMessages } from '../../../words/load-editor.ts';
-import { wordsAt } from '../../told/words-at.ts';
-import type { Tongue } from '../../told/problem-text.ts';
+import type { ScenarioWarning, Problem } from '../../../store/editor/draft.ts';
+import type { Editing, Editor } from '../../../store/editor/editing.ts';
+import type { EditorMessages } from '../../../i18n/load-editor.ts';
+import { wordsAt } from '../../text/words-at.ts';
+import type { ProblemTextContext } from '../../text/problem-text.ts';
 
-export interface Desk {
+export interface EditorContextValue {
   readonly editor: Editor;
   readonly draft: Scenario;
   readonly says: EditorMessages;
-  readonly tongue: Tongue;
-  /** In the order of the fields. */
+  readonly tongue: ProblemTextContext;
+  /** Validation errors, in field order. */
   readonly problems: readonly Problem[];
-  /** It runs with these, but hardly as it was meant. */
-  readonly doubts: readonly Doubt[];
-  /** Says why a file was not opened, until something changes; null: it was. */
+  /** Warnings: the draft can run, but probably not as intended. */
+  readonly doubts: readonly ScenarioWarning[];
+  /** Shows why a file could not be opened, until the draft changes. Null clears the message. */
   readonly refuse: (reason: string | null) => void;
 }
 
-export const DeskContext = createContext<Desk | null>(null);
+export const EditorContext = createContext<EditorContextValue | null>(null);
 
-/** Throws outside the editor: a mistake of ours. */
-export function useDesk(): Desk {
-  const desk = use(DeskContext);
-  if (!desk) throw new Error('outside the editor');
-  return desk;
+/** Throws if called outside the editor, which is a programming error. */
+export function useEditor(): EditorContextValue {
+  const context = use(EditorContext);
+  if (!context) throw new Error('outside the editor');
+  return context;
 }
 
-/** Words for the fields below a path, by what the key keeps that they are about. */
-export function useWordsAt(path: string): EditorMessages {
-  const { says, draft } = useDesk();
-  return wordsAt(says, draft, path);
+/** The editor messages for the fields under `path`, adapted to the kind of value that their key holds. */
+export function useMessagesAt(path: string): EditorMessages {
+  const { says: text, draft } = useEditor();
+  return wordsAt(text, draft, path);
 }
 
 export function useEditing<T>(select: (editing: Editing) => T): T {
-  return useStore(useDesk().editor.store, select);
+  return useStore(useEditor().editor.store, select);
 }

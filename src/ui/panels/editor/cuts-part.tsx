@@ -1,27 +1,27 @@
-/** The cuts that have a name and a key: which cables each takes, and what its sides are called. */
+/** The editor's section for named cuts: each cut's links and the names of its sides. */
 import type { NamedCut } from '../../../engine/index.ts';
-import { cutSides, newCut, withSideName } from '../../../store/draft/cuts.ts';
-import type { CutSide } from '../../../store/draft/cuts.ts';
-import { withValue, without } from '../../../store/draft/edits.ts';
-import { list } from '../../../words/format.ts';
-import { cutName, fibreName, placeName } from '../../../words/names.ts';
-import { useWords } from '../../base/context.ts';
-import { useDesk } from './context.ts';
-import { Frame, NameField, PicksField, fieldId, useWrong } from './fields.tsx';
+import { cutSides, newCut, withSideName } from '../../../store/editor/cuts.ts';
+import type { CutSide } from '../../../store/editor/cuts.ts';
+import { withValue, removeEntity } from '../../../store/editor/edits.ts';
+import { list } from '../../../i18n/format.ts';
+import { cutName, fibreName, placeName } from '../../../i18n/names.ts';
+import { useMessages } from '../../base/context.ts';
+import { useEditor } from './context.ts';
+import { FieldFrame, NameField, PicksField, fieldId, useFieldValidation } from './fields.tsx';
 import { AddButton, Item, Section } from './folds.tsx';
-import { useAppend } from './stage-parts.tsx';
+import { useAppend } from './topology-sections.tsx';
 
-/** Single keys cut the first nine. */
+/** The first nine cuts get a digit shortcut. */
 const KEYS = 9;
 
 export function NamedCuts() {
-  const words = useWords();
-  const { draft, says } = useDesk();
+  const words = useMessages();
+  const { draft, says: text } = useEditor();
   const append = useAppend();
   const next = newCut(draft);
   return (
     <Section name="cuts" count={draft.cuts.length}>
-      {draft.cuts.length === 0 && <p>{says.empty}</p>}
+      {draft.cuts.length === 0 && <p>{text.empty}</p>}
       {draft.cuts.map((cut, i) => {
         const cables = cut.fibres.map((id) => fibreName(words, id)).join(', ');
         return (
@@ -29,15 +29,15 @@ export function NamedCuts() {
             key={i}
             path={`cuts.${i}`}
             title={cutName(words, cut.id)}
-            detail={i < KEYS ? says.byKey({ key: String(i + 1), cables }) : cables}
-            without={(now) => without(now, 'cut', cut.id)}
+            detail={i < KEYS ? text.byKey({ key: String(i + 1), cables }) : cables}
+            without={(now) => removeEntity(now, 'cut', cut.id)}
           >
             <Cut index={i} cut={cut} />
           </Item>
         );
       })}
       <AddButton
-        label={says.add.cut}
+        label={text.add.cut}
         disabled={next === null}
         onAdd={() => next && append('cuts', next)}
       />
@@ -46,11 +46,11 @@ export function NamedCuts() {
 }
 
 function Cut({ index, cut }: { readonly index: number; readonly cut: NamedCut }) {
-  const words = useWords();
-  const { editor, draft, says } = useDesk();
+  const words = useMessages();
+  const { editor, draft, says: text } = useEditor();
   const sides = cutSides(draft, cut);
   const choose = (fibres: readonly string[]) => {
-    // Where each is cut stays beside it; a new one is cut in its middle.
+    // Each link keeps its cut position; a newly added link is cut in the middle.
     const where = cut.where && fibres.map((id) => cut.where?.[cut.fibres.indexOf(id)] ?? 500);
     const next = { ...cut, fibres: [...fibres], ...(where && { where }) };
     editor.edit(null, (now) => withValue(now, ['cuts', index], next));
@@ -60,16 +60,16 @@ function Cut({ index, cut }: { readonly index: number; readonly cut: NamedCut })
       <NameField thing={{ what: 'cut', id: cut.id }} />
       <PicksField
         path={`cuts.${index}.fibres`}
-        label={says.fields.fibres}
+        label={text.fields.fibres}
         options={draft.fibres.map(({ id }) => ({ value: id, label: fibreName(words, id) }))}
         chosen={cut.fibres}
         onChoose={choose}
       />
       {sides.length < 2 ? (
-        <p className="second">{says.partsNobody}</p>
+        <p className="second">{text.partsNobody}</p>
       ) : (
         <fieldset className="edit-sides">
-          <legend>{says.sides}</legend>
+          <legend>{text.sides}</legend>
           {sides.map((side, i) => (
             <SideName key={i} index={index} cut={cut} side={side} />
           ))}
@@ -79,23 +79,23 @@ function Cut({ index, cut }: { readonly index: number; readonly cut: NamedCut })
   );
 }
 
-/** Empty, a side is called by its places. */
+/** Input for a side's name. If left empty, the side is named after its sites. */
 function SideName(props: {
   readonly index: number;
   readonly cut: NamedCut;
   readonly side: CutSide;
 }) {
-  const words = useWords();
-  const { editor } = useDesk();
+  const words = useMessages();
+  const { editor } = useEditor();
   const { index, cut, side } = props;
   const path =
     side.group === null
       ? `cuts.${index}.sides.${side.hosts.join('+')}`
       : `cuts.${index}.groups.${side.group}.name`;
-  const { aria, note } = useWrong(path);
+  const { aria, note } = useFieldValidation(path);
   const places = side.hosts.map((host) => placeName(words, host));
   return (
-    <Frame path={path} label={list(places, words.and)} note={note}>
+    <FieldFrame path={path} label={list(places, words.and)} note={note}>
       <input
         id={fieldId(path)}
         type="text"
@@ -110,6 +110,6 @@ function SideName(props: {
         onBlur={editor.leave}
         {...aria}
       />
-    </Frame>
+    </FieldFrame>
   );
 }

@@ -1,19 +1,19 @@
-/** The draft as a file, from a file, and as a link. */
+/** Saves the draft to a file, opens one, or shares it as a link. */
 import { useMemo, useState } from 'react';
-import { draftLink, draftText, readDraft, reducedIn } from '../../../store/draft/draft.ts';
+import { draftLink, draftText, readDraft, reducedIn } from '../../../store/editor/draft.ts';
 import { CopyField } from '../../base/copy-field.tsx';
 import { saveFile } from '../../base/save-file.ts';
 import { usePageAddress } from '../share/page-address.ts';
 import { ReachNote } from '../share/reach-note.tsx';
-import { useDesk } from './context.ts';
-import { refusalText } from '../../told/problem-text.ts';
+import { useEditor } from './context.ts';
+import { refusalText } from '../../text/problem-text.ts';
 
-/** Whatever it is called, a file has a name. */
+/** A file name for the draft; "scenario.json" if its name is unsuitable. */
 const fileName = (name: unknown): string =>
   `${typeof name === 'string' && /^[\p{L}\p{N}][\p{L}\p{M}\p{N} _-]*$/u.test(name) ? name : 'scenario'}.json`;
 
 export function Documents() {
-  const { editor, draft, says, tongue, problems, refuse } = useDesk();
+  const { editor, draft, says: text, tongue: context, problems, refuse } = useEditor();
   const reduced = useMemo(() => (problems.length > 0 ? [] : reducedIn(draft)), [draft, problems]);
   const save = () => {
     saveFile(fileName(draft.name), new Blob([draftText(draft)], { type: 'application/json' }));
@@ -22,25 +22,25 @@ export function Documents() {
     if (!file) return;
     const read = await readDraft(file);
     if (read.ok) editor.replace(read.draft);
-    refuse(read.ok ? null : says.refused({ reason: refusalText(tongue, read.notice) }));
+    refuse(read.ok ? null : text.refused({ reason: refusalText(context, read.notice) }));
   };
   return (
     <div className="edit-documents">
-      {reduced.length > 0 && <output>{says.reduced({ fields: reduced.join(', ') })}</output>}
+      {reduced.length > 0 && <output>{text.reduced({ fields: reduced.join(', ') })}</output>}
       <div className="panel-buttons">
         <button type="button" className="button quiet" onClick={save}>
-          {says.save}
+          {text.save}
         </button>
-        {/* The browser's own button speaks the browser's language: the label is the button. */}
+        {/* The label acts as the button, because the native button uses the browser's language. */}
         <label className="button quiet file">
-          {says.open}
+          {text.open}
           <input
             type="file"
             className="sr-only"
             accept=".json,.jsonc,application/json"
             onChange={({ target }) => {
               void open(target.files?.[0]);
-              // The same file again is a change, too.
+              // Reset the input, so that choosing the same file again fires a change event.
               target.value = '';
             }}
           />
@@ -48,19 +48,19 @@ export function Documents() {
       </div>
       <Link key={problems.length === 0 ? 'sound' : 'unsound'} />
       <p className="second">
-        {/* In a window of its own: what is being built here stays. */}
+        {/* Opens in a new tab, so that the draft is not lost. */}
         <a href="scenario.schema.json" target="_blank" rel="noreferrer">
-          {says.schema}
+          {text.schema}
         </a>
       </p>
-      <p className="second">{says.schemaMeans}</p>
+      <p className="second">{text.schemaMeans}</p>
     </div>
   );
 }
 
-/** The link of the draft as it was when asked for: an edit makes another. */
+/** Creates a link to the draft on request. The link is hidden again once the draft is edited. */
 function Link() {
-  const { draft, says, problems } = useDesk();
+  const { draft, says: text, problems } = useEditor();
   const [shared, setShared] = useState<{ of: typeof draft; fragment: string } | null>(null);
   const fragment = shared?.of === draft ? shared.fragment : null;
   return (
@@ -71,23 +71,23 @@ function Link() {
         disabled={problems.length > 0}
         onClick={() => setShared({ of: draft, fragment: draftLink(draft) })}
       >
-        {says.share}
+        {text.share}
       </button>
-      {fragment === '' && <p>{says.linkTooLarge}</p>}
+      {fragment === '' && <p>{text.linkTooLarge}</p>}
       {fragment !== null && fragment !== '' && <LinkField fragment={fragment} />}
     </>
   );
 }
 
 function LinkField({ fragment }: { readonly fragment: string }) {
-  const { says } = useDesk();
+  const { says: text } = useEditor();
   const address = usePageAddress();
   return (
     <>
       <CopyField
-        says={says}
-        label={says.link}
-        copy={says.copy}
+        says={text}
+        label={text.link}
+        copy={text.copy}
         text={`${address.url}#${fragment}`}
       />
       <ReachNote address={address} />

@@ -1,88 +1,94 @@
-/** One's own system: what runs now, or any other, taken apart and put together anew. */
+/** The scenario editor: builds a custom system from the current scenario or any other. */
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/shallow';
-import { doubtsIn, draftText } from '../../../store/draft/draft.ts';
-import { sectionOf } from '../../../store/draft/unfolded.ts';
-import { editorOf, wrongWith } from '../../../store/draft/editing.ts';
-import type { Editor } from '../../../store/draft/editing.ts';
-import { list } from '../../../words/format.ts';
-import { loadEditor } from '../../../words/load-editor.ts';
-import type { EditorMessages } from '../../../words/load-editor.ts';
-import { loadProblems } from '../../../words/load-problems.ts';
-import type { ProblemMessages } from '../../../words/load-problems.ts';
+import { draftWarnings, draftText } from '../../../store/editor/draft.ts';
+import { sectionOf } from '../../../store/editor/unfolded.ts';
+import { editorOf, editorProblems } from '../../../store/editor/editing.ts';
+import type { Editor } from '../../../store/editor/editing.ts';
+import { list } from '../../../i18n/format.ts';
+import { loadEditor } from '../../../i18n/load-editor.ts';
+import type { EditorMessages } from '../../../i18n/load-editor.ts';
+import { loadProblems } from '../../../i18n/load-problems.ts';
+import type { ProblemMessages } from '../../../i18n/load-problems.ts';
 import { Panel } from '../../base/panel/panel.tsx';
-import { useActions, useShell, useWords } from '../../base/context.ts';
-import { usePanelPart } from '../../base/late.ts';
-import { Begin } from './begin.tsx';
+import { useActions, useShell, useMessages } from '../../base/context.ts';
+import { usePanelChunk } from '../../base/lazy.ts';
+import { DraftTemplatePicker } from './template-picker.tsx';
 import { NamedCuts } from './cuts-part.tsx';
-import { DeskContext, useDesk, useEditing } from './context.ts';
-import type { Desk } from './context.ts';
+import { EditorContext, useEditor, useEditing } from './context.ts';
+import type { EditorContextValue } from './context.ts';
 import { Documents } from './documents.tsx';
-import { NumberField, TextField, fieldId } from './fields.tsx';
+import { NumberField, EditorTextField, fieldId } from './fields.tsx';
 import { Section } from './folds.tsx';
-import { Clients } from './phones-part.tsx';
-import { doubtedText, draftProblemText } from '../../told/problem-text.ts';
+import { ClientsSection } from './phones-part.tsx';
+import { scenarioWarningText, draftProblemText } from '../../text/problem-text.ts';
 import { Services } from './service-part.tsx';
-import { Fibres, Hosts, Sites } from './stage-parts.tsx';
+import { Fibres, Hosts, Sites } from './topology-sections.tsx';
 import { Timeline } from './timeline-part.tsx';
 import './editor.css';
 
-/** Nobody puts more right than this before looking again. */
+/** Maximum number of problems listed at once. */
 const MOST_LISTED = 8;
 
 export function EditorPanel() {
-  const says = usePanelPart(loadEditor);
-  const problems = usePanelPart(loadProblems);
-  return says && problems && <Opened says={says} told={problems} />;
+  const strings = usePanelChunk(loadEditor);
+  const problems = usePanelChunk(loadProblems);
+  return strings && problems && <LoadedEditor says={strings} told={problems} />;
 }
 
-function Opened({ says, told }: { readonly says: EditorMessages; readonly told: ProblemMessages }) {
+function LoadedEditor({
+  says: strings,
+  told: messages,
+}: {
+  readonly says: EditorMessages;
+  readonly told: ProblemMessages;
+}) {
   const { app, words } = useShell();
   const [editor] = useState(() => editorOf(app));
   const [draft, strays] = useStore(
     editor.store,
     useShallow((editing) => [editing.draft, editing.strays] as const),
   );
-  const problems = useMemo(() => wrongWith({ draft, strays }), [draft, strays]);
+  const problems = useMemo(() => editorProblems({ draft, strays }), [draft, strays]);
   useUndoKeys(editor);
   const [refusal, setRefusal] = useState<{ reason: string | null; of: typeof draft } | null>(null);
-  const desk: Desk = useMemo(
+  const contextValue: EditorContextValue = useMemo(
     () => ({
       editor,
       draft,
-      says,
+      says: strings,
       problems,
-      doubts: doubtsIn(draft, problems),
+      doubts: draftWarnings(draft, problems),
       refuse: (reason) => setRefusal({ reason, of: draft }),
-      tongue: { words, says, problems: told },
+      tongue: { words, says: strings, problems: messages },
     }),
-    [editor, draft, says, problems, words, told],
+    [editor, draft, strings, problems, words, messages],
   );
   return (
-    <DeskContext value={desk}>
-      <Panel title={says.title}>
+    <EditorContext value={contextValue}>
+      <Panel title={strings.title}>
         <div className="edit-body">
-          <p className="second">{says.lead}</p>
-          <Begin />
-          <Whole />
+          <p className="second">{strings.lead}</p>
+          <DraftTemplatePicker />
+          <GeneralSection />
           <Sites />
           <Fibres />
           <Hosts />
           <Services />
-          <Clients />
+          <ClientsSection />
           <Timeline />
           <NamedCuts />
           <Documents />
         </div>
-        <Foot refusal={refusal?.of === draft ? refusal.reason : null} />
-        <Arrival />
+        <Footer refusal={refusal?.of === draft ? refusal.reason : null} />
+        <FocusRequestedField />
       </Panel>
-    </DeskContext>
+    </EditorContext>
   );
 }
 
-/** The keys everybody knows, whatever field has the focus. */
+/** Handles the standard undo and redo shortcuts, whichever field has the focus. */
 function useUndoKeys(editor: Editor): void {
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent) => {
@@ -98,33 +104,40 @@ function useUndoKeys(editor: Editor): void {
   }, [editor]);
 }
 
-function Whole() {
-  const { says } = useDesk();
-  const { fields } = says;
+function GeneralSection() {
+  const { says: strings } = useEditor();
+  const { fields } = strings;
   return (
     <Section name="whole" paths={['name', 'duration', 'detectionDelay']}>
-      <TextField path="name" label={fields.name} />
+      <EditorTextField path="name" label={fields.name} />
       <NumberField path="duration" label={fields.duration} unit="s" />
-      <p className="second">{says.durationMeans}</p>
+      <p className="second">{strings.durationMeans}</p>
       <NumberField path="detectionDelay" label={fields.detectionDelay} unit="ms" />
     </Section>
   );
 }
 
-/** Always in sight: why a file was not opened, whether this can run, what is to be put right, the way back. */
-function Foot({ refusal }: { readonly refusal: string | null }) {
-  const words = useWords();
+/** The always-visible footer: file errors, validation status, the problem list, and Run, Undo and Redo. */
+function Footer({ refusal }: { readonly refusal: string | null }) {
+  const words = useMessages();
   const actions = useActions();
-  const { editor, draft, says, tongue, problems: wrong, doubts } = useDesk();
-  const told = [
-    ...wrong.map((problem) => [problem, draftProblemText(tongue, draft, problem)] as const),
-    ...doubts.map((doubt) => [doubt, doubtedText(tongue, doubt)] as const),
+  const {
+    editor,
+    draft,
+    says: strings,
+    tongue: context,
+    problems: wrong,
+    doubts: warnings,
+  } = useEditor();
+  const messages = [
+    ...wrong.map((problem) => [problem, draftProblemText(context, draft, problem)] as const),
+    ...warnings.map((warning) => [warning, scenarioWarningText(context, warning)] as const),
   ];
   const canUndo = useEditing(({ past }) => past.length > 0);
   const canRedo = useEditing(({ future }) => future.length > 0);
   const took = useEditing((editing) => editing.took);
   const along = Object.entries(took).map(([what, n]) =>
-    says.counts[what as keyof typeof took]({ n }),
+    strings.counts[what as keyof typeof took]({ n }),
   );
   return (
     <div className="edit-foot">
@@ -134,12 +147,12 @@ function Foot({ refusal }: { readonly refusal: string | null }) {
         </p>
       )}
       <p className="edit-state" aria-live="polite">
-        {wrong.length === 0 ? says.runs : says.runsNot({ n: wrong.length })}
-        {along.length > 0 && ` ${says.wentToo({ what: list(along, words.and) })}`}
+        {wrong.length === 0 ? strings.runs : strings.runsNot({ n: wrong.length })}
+        {along.length > 0 && ` ${strings.wentToo({ what: list(along, words.and) })}`}
       </p>
-      {told.length > 0 && (
-        <ul className="plain-list edit-wrong-list" aria-label={says.wrong}>
-          {told.slice(0, MOST_LISTED).map(([{ path, kind }, text]) => (
+      {messages.length > 0 && (
+        <ul className="plain-list edit-wrong-list" aria-label={strings.wrong}>
+          {messages.slice(0, MOST_LISTED).map(([{ path, kind }, text]) => (
             <li key={`${path} ${kind}`}>
               <button
                 type="button"
@@ -163,7 +176,7 @@ function Foot({ refusal }: { readonly refusal: string | null }) {
             actions.openFile(draftText(draft));
           }}
         >
-          {says.run}
+          {strings.run}
         </button>
         <button
           type="button"
@@ -171,7 +184,7 @@ function Foot({ refusal }: { readonly refusal: string | null }) {
           disabled={!canUndo}
           onClick={() => editor.undo()}
         >
-          {says.undo}
+          {strings.undo}
         </button>
         <button
           type="button"
@@ -179,16 +192,16 @@ function Foot({ refusal }: { readonly refusal: string | null }) {
           disabled={!canRedo}
           onClick={() => editor.redo()}
         >
-          {says.redo}
+          {strings.redo}
         </button>
       </div>
     </div>
   );
 }
 
-/** Focuses the field that was asked for, or what it stands in, once that is unfolded. */
-function Arrival() {
-  const { editor } = useDesk();
+/** Focuses the requested field, or its nearest rendered ancestor, once its section is expanded. */
+function FocusRequestedField() {
+  const { editor } = useEditor();
   const wanted = useEditing((editing) => editing.wanted);
   useEffect(() => {
     if (wanted === null) return;

@@ -1,47 +1,47 @@
-/** The editor's fields: native inputs with a label each, and beside each what is wrong with it. */
+/** The editor's form fields: labelled native inputs, each with its validation message. */
 import { useState } from 'react';
 import type { ReactNode } from 'react';
-import { withValue } from '../../../store/draft/edits.ts';
-import { namePath, sameThing } from '../../../store/draft/names.ts';
-import type { Thing } from '../../../store/draft/names.ts';
-import { useDesk, useEditing } from './context.ts';
-import { doubtedText, draftProblemText } from '../../told/problem-text.ts';
-import { readAs, shownIn } from '../../told/units.ts';
-import type { Unit } from '../../told/units.ts';
+import { withValue } from '../../../store/editor/edits.ts';
+import { namePath, isSameEntity } from '../../../store/editor/names.ts';
+import type { DraftEntity } from '../../../store/editor/names.ts';
+import { useEditor, useEditing } from './context.ts';
+import { scenarioWarningText, draftProblemText } from '../../text/problem-text.ts';
+import { parseInUnit, shownIn } from '../../text/units.ts';
+import type { DisplayUnit } from '../../text/units.ts';
 
 export const fieldId = (path: string): string => `edit-${path}`;
 
-/** A segment that is a number is a place in a list; names never are. */
+/** Splits a path. Numeric segments are list indices, since names are never numeric. */
 const stepsOf = (path: string): (string | number)[] =>
   path.split('.').map((step) => (/^\d+$/.test(step) ? Number(step) : step));
 
 export function useValue(path: string): unknown {
-  const { draft } = useDesk();
+  const { draft } = useEditor();
   return stepsOf(path).reduce<unknown>(
     (at, step) => (at as Record<string | number, unknown> | undefined)?.[step],
     draft,
   );
 }
 
-/** Changes one field; `undefined` takes it away. Typing on is one edit. */
+/** Returns a field setter; `undefined` removes the field. Consecutive `typing` changes form one undo step. */
 export function useSet(): (path: string, value: unknown, typing?: boolean) => void {
-  const { editor } = useDesk();
+  const { editor } = useEditor();
   return (path, value, typing = false) =>
     editor.edit(typing ? path : null, (draft) => withValue(draft, stepsOf(path), value));
 }
 
 function useProblem(path: string, within: boolean) {
-  const { draft, tongue, problems, doubts } = useDesk();
+  const { draft, tongue: context, problems, doubts: warnings } = useEditor();
   const isHere = (each: { readonly path: string }): boolean =>
     each.path === path || (within && each.path.startsWith(`${path}.`));
   const problem = problems.find(isHere);
-  const doubt = doubts.find(isHere);
-  if (problem) return { text: draftProblemText(tongue, draft, problem), isWrong: true };
-  return { text: doubt ? doubtedText(tongue, doubt) : null, isWrong: false };
+  const warning = warnings.find(isHere);
+  if (problem) return { text: draftProblemText(context, draft, problem), isWrong: true };
+  return { text: warning ? scenarioWarningText(context, warning) : null, isWrong: false };
 }
 
-/** What the input carries when something is wrong or odd, and the sentence itself. */
-export function useWrong(path: string, within = false) {
+/** A field's ARIA attributes and message element for its error or warning, if any. */
+export function useFieldValidation(path: string, within = false) {
   const { text, isWrong } = useProblem(path, within);
   const id = `${fieldId(path)}-wrong`;
   return {
@@ -49,7 +49,7 @@ export function useWrong(path: string, within = false) {
       text === null
         ? {}
         : ({ ...(isWrong && { 'aria-invalid': true }), 'aria-describedby': id } as const),
-    // A group of fields cannot be invalid itself.
+    // For fieldsets, which do not support aria-invalid.
     described: text === null ? {} : { 'aria-describedby': id },
     note: text !== null && (
       <span className="edit-wrong" data-odd={isWrong ? undefined : ''} id={id}>
@@ -59,7 +59,7 @@ export function useWrong(path: string, within = false) {
   };
 }
 
-export function Frame(props: {
+export function FieldFrame(props: {
   readonly path: string;
   readonly wide?: boolean;
   readonly label: string;
@@ -83,19 +83,19 @@ export function NumberField({
 }: {
   readonly path: string;
   readonly label: string;
-  readonly unit: Unit;
+  readonly unit: DisplayUnit;
   readonly optional?: boolean;
 }) {
-  const { editor } = useDesk();
+  const { editor } = useEditor();
   const set = useSet();
   const value = useValue(path);
-  const { aria, note } = useWrong(path);
-  // As it is being typed: "16." is no other number than 16.
+  const { aria, note } = useFieldValidation(path);
+  // The raw text while typing, so that "16." is not rewritten to "16".
   const [typed, setTyped] = useState<string | null>(null);
   const now = Number.isFinite(value) ? shownIn(unit, Number(value)) : '';
-  const goesOn = typed !== null && (typed === '' ? now === '' : readAs(unit, typed) === value);
+  const goesOn = typed !== null && (typed === '' ? now === '' : parseInUnit(unit, typed) === value);
   return (
-    <Frame path={path} label={label} note={note}>
+    <FieldFrame path={path} label={label} note={note}>
       <input
         id={fieldId(path)}
         type="number"
@@ -106,9 +106,9 @@ export function NumberField({
         value={goesOn ? typed : now}
         onChange={({ target }) => {
           setTyped(target.value);
-          // One that must be there stays, as no number.
+          // An emptied required field becomes NaN instead of being removed.
           const none = optional ? undefined : Number.NaN;
-          set(path, target.value === '' ? none : readAs(unit, target.value), true);
+          set(path, target.value === '' ? none : parseInUnit(unit, target.value), true);
         }}
         onBlur={() => {
           setTyped(null);
@@ -116,11 +116,11 @@ export function NumberField({
         }}
         {...aria}
       />
-    </Frame>
+    </FieldFrame>
   );
 }
 
-export function TextField({
+export function EditorTextField({
   path,
   label,
   optional = false,
@@ -129,12 +129,12 @@ export function TextField({
   readonly label: string;
   readonly optional?: boolean;
 }) {
-  const { editor } = useDesk();
+  const { editor } = useEditor();
   const set = useSet();
   const value = useValue(path);
-  const { aria, note } = useWrong(path);
+  const { aria, note } = useFieldValidation(path);
   return (
-    <Frame path={path} label={label} note={note}>
+    <FieldFrame path={path} label={label} note={note}>
       <input
         id={fieldId(path)}
         type="text"
@@ -147,23 +147,29 @@ export function TextField({
         onBlur={editor.leave}
         {...aria}
       />
-    </Frame>
+    </FieldFrame>
   );
 }
 
-/** A name that others refer to: given when it is left or entered, and to all of them at once. */
-export function NameField({ thing, label }: { readonly thing: Thing; readonly label?: string }) {
-  const { editor, draft, says } = useDesk();
+/** Input for an id that other items refer to. On blur or Enter it renames the item and all references. */
+export function NameField({
+  thing,
+  label,
+}: {
+  readonly thing: DraftEntity;
+  readonly label?: string;
+}) {
+  const { editor, draft, says: messages } = useEditor();
   const path = namePath(draft, thing);
-  const stray = useEditing(({ strays }) => strays.find((each) => sameThing(each.thing, thing)));
-  const { aria, note } = useWrong(path);
+  const stray = useEditing(({ strays }) => strays.find((each) => isSameEntity(each.thing, thing)));
+  const { aria, note } = useFieldValidation(path);
   const [typed, setTyped] = useState<string | null>(null);
-  const give = () => {
+  const commit = () => {
     if (typed !== null) editor.rename(thing, typed);
     setTyped(null);
   };
   return (
-    <Frame path={path} label={label ?? says.name} note={note}>
+    <FieldFrame path={path} label={label ?? messages.name} note={note}>
       <input
         id={fieldId(path)}
         type="text"
@@ -171,16 +177,16 @@ export function NameField({ thing, label }: { readonly thing: Thing; readonly la
         autoComplete="off"
         value={typed ?? stray?.text ?? thing.id}
         onChange={({ target }) => setTyped(target.value)}
-        onBlur={give}
+        onBlur={commit}
         onKeyDown={(event) => {
-          // Escape closes the panel, and a field that goes with it is not left.
-          if (event.key === 'Enter' || event.key === 'Escape') give();
-          // What is not given yet is the browser's to undo.
+          // Commit on Escape too: it closes the panel, and a removed input fires no blur event.
+          if (event.key === 'Enter' || event.key === 'Escape') commit();
+          // While the text is uncommitted, leave undo to the browser instead of the editor.
           else if (typed !== null) event.stopPropagation();
         }}
         {...aria}
       />
-    </Frame>
+    </FieldFrame>
   );
 }
 
@@ -189,21 +195,21 @@ export interface Option {
   readonly label: string;
 }
 
-/** One of a few. A value that is not among them is shown as it is: it is what is wrong. */
+/** A select. A value that is not among the options is still shown, so that the user can see the error. */
 export function ChoiceField(props: {
   readonly path: string;
   readonly label: string;
   readonly options: readonly Option[];
-  /** '' is the value of an option that takes the field away. */
+  /** Parses an option's value. It is not called for '', which removes the field. */
   readonly read?: (value: string) => unknown;
   readonly onChoose?: (value: string) => void;
   readonly value?: string;
-  /** Its options are sentences. */
+  /** Set if the options are long, to give the select the full width. */
   readonly wide?: boolean;
 }) {
   const set = useSet();
   const here = useValue(props.path);
-  const { aria, note } = useWrong(props.path);
+  const { aria, note } = useFieldValidation(props.path);
   const value =
     props.value ?? (typeof here === 'string' || typeof here === 'number' ? String(here) : '');
   const known = props.options.some((option) => option.value === value);
@@ -212,7 +218,7 @@ export function ChoiceField(props: {
     else set(props.path, chosen === '' ? undefined : (props.read?.(chosen) ?? chosen));
   };
   return (
-    <Frame path={props.path} label={props.label} note={note} wide={props.wide === true}>
+    <FieldFrame path={props.path} label={props.label} note={note} wide={props.wide === true}>
       <select
         id={fieldId(props.path)}
         value={value}
@@ -226,7 +232,7 @@ export function ChoiceField(props: {
           </option>
         ))}
       </select>
-    </Frame>
+    </FieldFrame>
   );
 }
 
@@ -246,7 +252,7 @@ export function CheckField({ path, label }: { readonly path: string; readonly la
   );
 }
 
-/** Any number of a list. */
+/** A group of checkboxes for choosing any subset of the options. */
 export function PicksField(props: {
   readonly path: string;
   readonly label: string;
@@ -254,7 +260,7 @@ export function PicksField(props: {
   readonly chosen: readonly string[];
   readonly onChoose: (chosen: readonly string[]) => void;
 }) {
-  const { described, note } = useWrong(props.path, true);
+  const { described, note } = useFieldValidation(props.path, true);
   return (
     <fieldset className="edit-picks" id={fieldId(props.path)} tabIndex={-1} {...described}>
       <legend>{props.label}</legend>
@@ -275,7 +281,7 @@ export function PicksField(props: {
   );
 }
 
-/** With it or without it: what comes back stands where it stood, before those that follow it in the list. */
+/** Toggles `value` in the selection. An added value is inserted according to the order of the options. */
 function picked(
   { options, chosen }: { readonly options: readonly Option[]; readonly chosen: readonly string[] },
   value: string,

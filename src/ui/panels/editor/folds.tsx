@@ -1,38 +1,38 @@
-/** Sections and their items: folded away until wanted, and opened where something is wrong. */
+/** The editor's collapsible sections and items, which expand on demand or to show an error. */
 import type { MouseEvent, ReactNode } from 'react';
 import type { Scenario } from '../../../engine/index.ts';
-import { count } from '../../../words/format.ts';
-import type { EditorMessages } from '../../../words/load-editor.ts';
-import { useWords } from '../../base/context.ts';
-import { useDesk, useEditing } from './context.ts';
+import { count } from '../../../i18n/format.ts';
+import type { EditorMessages } from '../../../i18n/load-editor.ts';
+import { useMessages } from '../../base/context.ts';
+import { useEditor, useEditing } from './context.ts';
 import { fieldId } from './fields.tsx';
-import { thingName } from '../../told/problem-text.ts';
+import { thingName } from '../../text/problem-text.ts';
 
 type SectionName = keyof EditorMessages['sections'];
 
-/** How many things below a path are to be put right. */
-function useWrongCount(paths: readonly string[]): number {
-  const { problems } = useDesk();
+/** Number of validation errors at or under the given paths. */
+function useErrorCount(paths: readonly string[]): number {
+  const { problems } = useEditor();
   return problems.filter(({ path }) =>
     paths.some((own) => path === own || path.startsWith(`${own}.`)),
   ).length;
 }
 
-function Wrong({ n }: { readonly n: number }) {
-  const { says } = useDesk();
-  return n > 0 && <em className="edit-count-wrong">{says.wrongHere({ n })}</em>;
+function ErrorCount({ n }: { readonly n: number }) {
+  const { says: text } = useEditor();
+  return n > 0 && <em className="edit-count-wrong">{text.wrongHere({ n })}</em>;
 }
 
 export function Section(props: {
   readonly name: SectionName;
   readonly count?: number;
-  /** Fields it holds beside those below its own name. */
+  /** Paths whose errors count for this section. Defaults to the section's name. */
   readonly paths?: readonly string[];
   readonly children: ReactNode;
 }) {
-  const { editor, says } = useDesk();
+  const { editor, says: text } = useEditor();
   const open = useEditing(({ unfolded }) => unfolded.has(props.name));
-  const wrong = useWrongCount(props.paths ?? [props.name]);
+  const wrong = useErrorCount(props.paths ?? [props.name]);
   return (
     <details
       className="edit-section"
@@ -43,13 +43,13 @@ export function Section(props: {
       }}
     >
       <summary id={fieldId(props.name)}>
-        <b>{says.sections[props.name]}</b>{' '}
+        <b>{text.sections[props.name]}</b>{' '}
         {props.count !== undefined && <span className="second">{count(props.count)}</span>}{' '}
-        <Wrong n={wrong} />
+        <ErrorCount n={wrong} />
       </summary>
       {open && (
         <div className="edit-section-inside">
-          <p className="second">{says.means[props.name]}</p>
+          <p className="second">{text.means[props.name]}</p>
           {props.children}
         </div>
       )}
@@ -58,21 +58,21 @@ export function Section(props: {
 }
 
 export function Item(props: {
-  /** "fibres.2" */
+  /** The item's path in the draft, such as "fibres.2". */
   readonly path: string;
   readonly detail: string;
   readonly title?: string;
-  /** The draft once it is removed; absent = it stays. */
+  /** Returns the draft without this item. If absent, the item cannot be removed. */
   readonly without?: (draft: Scenario) => Scenario;
   readonly children?: ReactNode;
 }) {
-  const words = useWords();
-  const { editor, draft, says } = useDesk();
+  const words = useMessages();
+  const { editor, draft, says: text } = useEditor();
   const open = useEditing(({ unfolded }) => unfolded.has(props.path));
-  const wrong = useWrongCount([props.path]);
-  const thing = thingName(words, says, draft, `${props.path}.`);
+  const wrong = useErrorCount([props.path]);
+  const thing = thingName(words, text, draft, `${props.path}.`);
   const remove = (event: MouseEvent<HTMLElement>) => {
-    // The button goes with its item: whoever pressed it is led to where that stood.
+    // The button is removed with its item, so move the focus to the section's heading.
     const section = event.currentTarget.closest('.edit-section')?.querySelector('summary');
     const { without } = props;
     if (without) editor.remove(props.path, without);
@@ -88,14 +88,14 @@ export function Item(props: {
       }}
     >
       <summary id={fieldId(props.path)}>
-        <span>{props.title ?? thing}</span> <small>{props.detail}</small> <Wrong n={wrong} />
+        <span>{props.title ?? thing}</span> <small>{props.detail}</small> <ErrorCount n={wrong} />
       </summary>
       {open && (
         <fieldset className="edit-item-inside" aria-label={thing}>
           {props.children}
           {props.without && (
             <button type="button" className="button quiet edit-remove" onClick={remove}>
-              {says.remove({ what: thing })}
+              {text.remove({ what: thing })}
             </button>
           )}
         </fieldset>
@@ -104,7 +104,6 @@ export function Item(props: {
   );
 }
 
-/** A button that adds something, and unfolds it. */
 export function AddButton(props: {
   readonly label: string;
   readonly disabled?: boolean;

@@ -1,38 +1,38 @@
-/** The editor's small map: which part of the world it shows, and where a place stands on it. */
+/** Geometry of the editor's small map: its geographic bounds and the projection of sites. */
 import type { Scenario } from '../../../engine/index.ts';
 
-export interface MapFrame {
+export interface GeoBounds {
   readonly west: number;
   readonly south: number;
   readonly east: number;
   readonly north: number;
 }
 
-/** The drawing, in its own units. */
+/** Size of the map in SVG units. */
 export const MAP = { width: 320, height: 220 } as const;
-/** The least it shows to each side, in degrees, and the air around the places. */
+/** LEAST: minimum half-extent in degrees. PADDING: margin around the sites, as a fraction of their extent. */
 const LEAST = 0.03;
-const AIR = 0.3;
+const PADDING = 0.3;
 
 interface Place {
   readonly lon: number;
   readonly lat: number;
 }
 
-export const placed = ({ sites }: Scenario): Scenario['sites'] =>
+export const sitesWithCoordinates = ({ sites }: Scenario): Scenario['sites'] =>
   sites.filter(({ lon, lat }) => Number.isFinite(lon) && Number.isFinite(lat));
 
-/** All places, with air around them, in the shape of the drawing. */
-export function frameAround(places: readonly Place[]): MapFrame {
+/** Bounds that contain all places with padding and have the map's aspect ratio. */
+export function frameAround(places: readonly Place[]): GeoBounds {
   const lons = places.map(({ lon }) => lon);
   const lats = places.map(({ lat }) => lat);
   if (places.length === 0) return { west: 72.7, south: 18.85, east: 73.1, north: 19.2 };
   const [west, east] = [Math.min(...lons), Math.max(...lons)];
   const [south, north] = [Math.min(...lats), Math.max(...lats)];
   const middle = (south + north) / 2;
-  const lon = Math.max(LEAST, ((east - west) / 2) * (1 + AIR));
-  const lat = Math.max(LEAST, ((north - south) / 2) * (1 + AIR));
-  // A degree of longitude is shorter than one of latitude, the more so away from the equator.
+  const lon = Math.max(LEAST, ((east - west) / 2) * (1 + PADDING));
+  const lat = Math.max(LEAST, ((north - south) / 2) * (1 + PADDING));
+  // Correct for degrees of longitude getting shorter away from the equator.
   const ratio = MAP.width / MAP.height / shrink(middle);
   const wide = Math.max(lon, lat * ratio);
   const high = wide / ratio;
@@ -46,10 +46,10 @@ export function frameAround(places: readonly Place[]): MapFrame {
 
 const shrink = (lat: number): number => Math.max(0.05, Math.cos((lat * Math.PI) / 180));
 
-export const shows = ({ west, south, east, north }: MapFrame, { lon, lat }: Place): boolean =>
+export const shows = ({ west, south, east, north }: GeoBounds, { lon, lat }: Place): boolean =>
   lon > west && lon < east && lat > south && lat < north;
 
-export function pointOf(frame: MapFrame, { lon, lat }: Place): { x: number; y: number } {
+export function pointOf(frame: GeoBounds, { lon, lat }: Place): { x: number; y: number } {
   return {
     x: ((lon - frame.west) / (frame.east - frame.west)) * MAP.width,
     y: ((frame.north - lat) / (frame.north - frame.south)) * MAP.height,
@@ -58,8 +58,8 @@ export function pointOf(frame: MapFrame, { lon, lat }: Place): { x: number; y: n
 
 const rounded = (degrees: number): number => Math.round(degrees * 10_000) / 10_000;
 
-/** The place at a point, to four decimals: about ten metres. Never off the globe. */
-export function placeAt(frame: MapFrame, x: number, y: number): Place {
+/** Coordinates of a map point, clamped to the globe and rounded to four decimals (about ten metres). */
+export function placeAt(frame: GeoBounds, x: number, y: number): Place {
   const lon = frame.west + (x / MAP.width) * (frame.east - frame.west);
   const lat = frame.north - (y / MAP.height) * (frame.north - frame.south);
   return {
@@ -68,9 +68,9 @@ export function placeAt(frame: MapFrame, x: number, y: number): Place {
   };
 }
 
-/** Land within the frame, as one path. */
+/** A single SVG path for the land polygons that intersect the frame. */
 export function landPath(
-  frame: MapFrame,
+  frame: GeoBounds,
   rings: readonly (readonly (readonly [number, number])[])[],
 ): string {
   return rings

@@ -1,18 +1,18 @@
-/** Phones: where each stands, which machine it talks to, whose wallet it uses, how patient it is. */
+/** The editor's clients section: each client's site, host, key and timeout. */
 import type { ClientSettings, Workload } from '../../../engine/index.ts';
-import { freshId, without } from '../../../store/draft/edits.ts';
-import { withServiceOf } from '../../../store/draft/services.ts';
-import { personName, placeName } from '../../../words/names.ts';
-import { useWords } from '../../base/context.ts';
-import { useDesk, useWordsAt } from './context.ts';
+import { freshId, removeEntity } from '../../../store/editor/edits.ts';
+import { withServiceOf } from '../../../store/editor/services.ts';
+import { personName, placeName } from '../../../i18n/names.ts';
+import { useMessages } from '../../base/context.ts';
+import { useEditor, useMessagesAt } from './context.ts';
 import { ChoiceField, NameField, NumberField, PicksField, useSet } from './fields.tsx';
 import { AddButton, Item, Section } from './folds.tsx';
 import { LatencyField } from './latency-field.tsx';
-import { useAppend, usePlaceOptions } from './stage-parts.tsx';
+import { useAppend, usePlaceOptions } from './topology-sections.tsx';
 
-export function Clients() {
-  const words = useWords();
-  const { draft, says } = useDesk();
+export function ClientsSection() {
+  const words = useMessages();
+  const { draft, says: text } = useEditor();
   const append = useAppend();
   const [service] = Object.entries(draft.services);
   const host = service?.[1].hosts[0];
@@ -33,76 +33,76 @@ export function Clients() {
   };
   return (
     <Section name="clients" count={draft.clients.length} paths={['clients', 'crowd']}>
-      {draft.clients.length === 0 && <p>{says.empty}</p>}
+      {draft.clients.length === 0 && <p>{text.empty}</p>}
       {draft.clients.map((client, i) => (
         <Item
           key={i}
           path={`clients.${i}`}
           title={personName(words, client.id)}
-          detail={says.through({
+          detail={text.through({
             place: placeName(words, client.site),
             host: placeName(words, client.host),
           })}
-          without={(now) => without(now, 'client', client.id)}
+          without={(now) => removeEntity(now, 'client', client.id)}
         >
           <Client index={i} client={client} />
         </Item>
       ))}
-      <AddButton label={says.add.client} disabled={host === undefined} onAdd={add} />
-      {draft.crowd && <p className="second">{says.crowdComes}</p>}
+      <AddButton label={text.add.client} disabled={host === undefined} onAdd={add} />
+      {draft.crowd && <p className="second">{text.crowdComes}</p>}
     </Section>
   );
 }
 
 function Client({ index, client }: { readonly index: number; readonly client: ClientSettings }) {
-  const words = useWords();
-  const { editor, draft } = useDesk();
+  const words = useMessages();
+  const { editor, draft } = useEditor();
   const places = usePlaceOptions();
   const path = `clients.${index}`;
-  const says = useWordsAt(path);
+  const text = useMessagesAt(path);
   const service = draft.services[client.service];
   const services = Object.keys(draft.services);
   const keys = Object.keys(service?.initial ?? {});
   return (
     <>
       <NameField thing={{ what: 'client', id: client.id }} />
-      <ChoiceField path={`${path}.site`} label={says.fields.site} options={places} />
+      <ChoiceField path={`${path}.site`} label={text.fields.site} options={places} />
       {services.length > 1 && (
         <ChoiceField
           path={`${path}.service`}
-          label={says.fields.service}
+          label={text.fields.service}
           options={services.map((value) => ({ value, label: value }))}
           onChoose={(next) => editor.edit(null, (now) => withServiceOf(now, client.id, next))}
         />
       )}
       <ChoiceField
         path={`${path}.host`}
-        label={says.fields.host}
+        label={text.fields.host}
         options={(service?.hosts ?? []).map((value) => ({
           value,
           label: placeName(words, value),
         }))}
       />
-      <ByItself path={path} client={client} keys={keys} />
+      <WorkloadFields path={path} client={client} keys={keys} />
       {!client.workload && (
         <ChoiceField
           path={`${path}.key`}
-          label={says.fields.key}
+          label={text.fields.key}
           options={[
-            { value: '', label: says.noKey },
+            { value: '', label: text.noKey },
             ...keys.map((value) => ({ value, label: value })),
           ]}
         />
       )}
-      <LatencyField path={`${path}.access`} label={says.fields.access} />
-      <NumberField path={`${path}.deadline`} label={says.fields.deadline} unit="ms" />
-      <NumberField path={`${path}.retries`} label={says.fields.retries} unit="none" optional />
+      <LatencyField path={`${path}.access`} label={text.fields.access} />
+      <NumberField path={`${path}.deadline`} label={text.fields.deadline} unit="ms" />
+      <NumberField path={`${path}.retries`} label={text.fields.retries} unit="none" optional />
     </>
   );
 }
 
-/** About as often as those of a crowd, once a leader is there. */
-const usual = (keys: string[]): Workload => ({
+/** The default workload: about the rate of a background client, starting after the first election. */
+const defaultWorkload = (keys: string[]): Workload => ({
   kind: 'open-loop',
   gapMin: 1_200_000,
   gapMax: 2_000_000,
@@ -113,20 +113,20 @@ const usual = (keys: string[]): Workload => ({
   payMax: 20,
 });
 
-/** A customer asks and pays by itself, from wallets drawn by chance. */
-function ByItself(props: {
+/** Edits a client's automatic workload of reads and payments on random keys. */
+function WorkloadFields(props: {
   readonly path: string;
   readonly client: ClientSettings;
   readonly keys: readonly string[];
 }) {
-  const says = useWordsAt(props.path);
+  const text = useMessagesAt(props.path);
   const set = useSet();
   const { client, keys } = props;
   const path = `${props.path}.workload`;
   const { key, workload } = client;
   const switched = (on: boolean) => {
     const { workload: _, ...rest } = client;
-    set(props.path, on ? { ...rest, workload: usual([key ?? keys[0] ?? '']) } : rest);
+    set(props.path, on ? { ...rest, workload: defaultWorkload([key ?? keys[0] ?? '']) } : rest);
   };
   const choose = (chosen: readonly string[]) => {
     if (!workload) return;
@@ -142,29 +142,29 @@ function ByItself(props: {
           disabled={keys.length === 0}
           onChange={({ target }) => switched(target.checked)}
         />
-        {says.byItself}
+        {text.byItself}
       </label>
       {workload && (
         <>
           <PicksField
             path={`${path}.keys`}
-            label={says.fields.key}
+            label={text.fields.key}
             options={keys.map((value) => ({ value, label: value }))}
             chosen={workload.keys}
             onChoose={choose}
           />
           {(['gapMin', 'gapMax'] as const).map((name) => (
-            <NumberField key={name} path={`${path}.${name}`} label={says.fields[name]} unit="ms" />
+            <NumberField key={name} path={`${path}.${name}`} label={text.fields[name]} unit="ms" />
           ))}
           {(['payMin', 'payMax'] as const).map((name) => (
             <NumberField
               key={name}
               path={`${path}.${name}`}
-              label={says.fields[name]}
+              label={text.fields[name]}
               unit="none"
             />
           ))}
-          <NumberField path={`${path}.readShare`} label={says.fields.readShare} unit="percent" />
+          <NumberField path={`${path}.readShare`} label={text.fields.readShare} unit="percent" />
         </>
       )}
     </>

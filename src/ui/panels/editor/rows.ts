@@ -1,4 +1,4 @@
-import type { Rows } from '../record.ts';
+import type { PanelMenuRows } from '../panel-types.ts';
 
 export const rows = {
   editor: {
@@ -17,4 +17,4 @@ export const rows = {
       hi: { title: 'अपना सिस्टम', key: 'अपना सिस्टम', means: 'आपकी जगहें, केबल, मशीनें, फ़ोन और गड़बड़ियाँ' },
     },
   },
-} satisfies Rows;
+} satisfies PanelMenuRows;

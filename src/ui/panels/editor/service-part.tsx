@@ -1,18 +1,18 @@
-/** Services: the rule each keeps, the machines that hold its copies, how many must agree, its wallets. */
+/** The editor's services section: each service's mode, hosts, quorum settings and keys. */
 import type { ServiceSettings } from '../../../engine/index.ts';
-import { freshId, withValue } from '../../../store/draft/edits.ts';
-import { withHosts, withoutService, withoutWallet } from '../../../store/draft/services.ts';
-import { LEVELS } from '../../../store/draft/draft.ts';
+import { freshId, withValue } from '../../../store/editor/edits.ts';
+import { withHosts, withoutService, withoutWallet } from '../../../store/editor/services.ts';
+import { CONSISTENCY_LEVEL_NAMES } from '../../../store/editor/draft.ts';
 import { MODES, isVoted } from '../../../store/run/main-service.ts';
-import { placeName } from '../../../words/names.ts';
-import { useWords } from '../../base/context.ts';
-import { useDesk, useWordsAt } from './context.ts';
+import { placeName } from '../../../i18n/names.ts';
+import { useMessages } from '../../base/context.ts';
+import { useEditor, useMessagesAt } from './context.ts';
 import { CheckField, ChoiceField, NameField, NumberField, PicksField } from './fields.tsx';
 import type { Option } from './fields.tsx';
 import { AddButton, Item, Section } from './folds.tsx';
 
 export function Services() {
-  const { editor, draft, says } = useDesk();
+  const { editor, draft, says: text } = useEditor();
   const all = Object.entries(draft.services);
   const add = () => {
     const id = freshId(
@@ -24,14 +24,14 @@ export function Services() {
     editor.edit(null, (now) => withValue(now, ['services', id], settings));
     editor.showNew(`services.${id}`);
   };
-  const { rules } = useWords();
+  const { rules } = useMessages();
   return (
     <Section name="services" count={all.length}>
       {all.map(([id, settings], i) => (
         <Item
           key={i}
           path={`services.${id}`}
-          detail={`${rules[settings.mode]?.choice ?? settings.mode}, ${says.holds({ n: settings.hosts.length })}`}
+          detail={`${rules[settings.mode]?.choice ?? settings.mode}, ${text.holds({ n: settings.hosts.length })}`}
           {...(all.length > 1 && {
             without: (now) => withoutService(now, id),
           })}
@@ -39,14 +39,14 @@ export function Services() {
           <Service id={id} settings={settings} />
         </Item>
       ))}
-      <AddButton label={says.add.service} onAdd={add} />
+      <AddButton label={text.add.service} onAdd={add} />
     </Section>
   );
 }
 
 function Service({ id, settings }: { readonly id: string; readonly settings: ServiceSettings }) {
-  const words = useWords();
-  const { editor, draft, says } = useDesk();
+  const words = useMessages();
+  const { editor, draft, says: text } = useEditor();
   const path = `services.${id}`;
   return (
     <>
@@ -54,45 +54,45 @@ function Service({ id, settings }: { readonly id: string; readonly settings: Ser
       <ChoiceField
         wide
         path={`${path}.mode`}
-        label={says.fields.mode}
+        label={text.fields.mode}
         options={MODES.map((value) => ({ value, label: words.rules[value].choice }))}
       />
-      <CheckField path={`${path}.switchable`} label={says.fields.switchable} />
+      <CheckField path={`${path}.switchable`} label={text.fields.switchable} />
       <PicksField
         path={`${path}.hosts`}
-        label={says.fields.hosts}
+        label={text.fields.hosts}
         options={draft.hosts.map((host) => ({ value: host.id, label: placeName(words, host.id) }))}
         chosen={settings.hosts}
         onChoose={(hosts) => editor.edit(null, (now) => withHosts(now, id, hosts))}
       />
       {isVoted(settings.mode) && settings.switchable === true && (
-        <p className="second">{says.noLevels}</p>
+        <p className="second">{text.noLevels}</p>
       )}
       {(!isVoted(settings.mode) || settings.switchable === true) && (
-        <Agreement path={path} settings={settings} />
+        <QuorumFields path={path} settings={settings} />
       )}
       <Wallets id={id} settings={settings} />
-      {settings.raft && <p className="second">{says.kept}</p>}
+      {settings.raft && <p className="second">{text.kept}</p>}
     </>
   );
 }
 
-/** How many copies there are, and how many of them must agree. */
-function Agreement({
+/** Fields for the replication factor, consistency levels, quorum type and read repair. */
+function QuorumFields({
   path,
   settings,
 }: {
   readonly path: string;
   readonly settings: ServiceSettings;
 }) {
-  const says = useWordsAt(path);
-  const usual: Option = { value: '', label: says.levels.usual };
+  const text = useMessagesAt(path);
+  const usual: Option = { value: '', label: text.levels.usual };
   const levels: Option[] = [
     usual,
-    ...LEVELS.map((value) => ({ value, label: says.levels[value] })),
+    ...CONSISTENCY_LEVEL_NAMES.map((value) => ({ value, label: text.levels[value] })),
     ...settings.hosts.map((_, i) => ({
       value: String(i + 1),
-      label: says.levels.exactly({ n: i + 1 }),
+      label: text.levels.exactly({ n: i + 1 }),
     })),
   ];
   const read = (value: string) => (/^\d+$/.test(value) ? Number(value) : value);
@@ -102,41 +102,41 @@ function Agreement({
       {perRegion ? (
         <NumberField
           path={`${path}.dynamo.perRegion`}
-          label={says.fields.perRegion}
+          label={text.fields.perRegion}
           unit="none"
           optional
         />
       ) : (
-        <NumberField path={`${path}.dynamo.n`} label={says.fields.n} unit="none" optional />
+        <NumberField path={`${path}.dynamo.n`} label={text.fields.n} unit="none" optional />
       )}
       {(['write', 'read'] as const).map((each) => (
         <ChoiceField
           key={each}
           path={`${path}.${each}`}
-          label={says.fields[each]}
+          label={text.fields[each]}
           options={levels}
           read={read}
         />
       ))}
       <ChoiceField
         path={`${path}.quorum`}
-        label={says.fields.quorum}
+        label={text.fields.quorum}
         options={[
           usual,
           ...(['strict', 'sloppy'] as const).map((value) => ({
             value,
-            label: says.quorums[value],
+            label: text.quorums[value],
           })),
         ]}
       />
       <ChoiceField
         path={`${path}.readRepair`}
-        label={says.fields.readRepair}
+        label={text.fields.readRepair}
         options={[
           usual,
           ...(['off', 'async', 'blocking'] as const).map((value) => ({
             value,
-            label: says.repairs[value],
+            label: text.repairs[value],
           })),
         ]}
       />
@@ -145,8 +145,8 @@ function Agreement({
 }
 
 function Wallets({ id, settings }: { readonly id: string; readonly settings: ServiceSettings }) {
-  const { editor } = useDesk();
-  const says = useWordsAt(`services.${id}`);
+  const { editor } = useEditor();
+  const text = useMessagesAt(`services.${id}`);
   const keys = Object.keys(settings.initial);
   const add = () => {
     const key = freshId(
@@ -157,29 +157,29 @@ function Wallets({ id, settings }: { readonly id: string; readonly settings: Ser
   };
   return (
     <fieldset className="edit-wallets">
-      <legend>{says.wallets}</legend>
+      <legend>{text.wallets}</legend>
       {keys.map((key, i) => (
         <Wallet key={i} id={id} name={key} />
       ))}
-      <AddButton label={says.add.key} onAdd={add} />
+      <AddButton label={text.add.key} onAdd={add} />
     </fieldset>
   );
 }
 
 function Wallet({ id, name }: { readonly id: string; readonly name: string }) {
-  const { editor } = useDesk();
+  const { editor } = useEditor();
   const path = `services.${id}.initial.${name}`;
-  const says = useWordsAt(path);
+  const text = useMessagesAt(path);
   return (
     <div className="edit-row">
-      <NameField thing={{ what: 'wallet', id: name, service: id }} label={says.fields.key} />
-      <NumberField path={path} label={says.fields.initial} unit="none" />
+      <NameField thing={{ what: 'wallet', id: name, service: id }} label={text.fields.key} />
+      <NumberField path={path} label={text.fields.initial} unit="none" />
       <button
         type="button"
         className="link"
         onClick={() => editor.edit(null, (now) => withoutWallet(now, id, name))}
       >
-        {says.remove({ what: says.things.wallet({ name }) })}
+        {text.remove({ what: text.things.wallet({ name }) })}
       </button>
     </div>
   );

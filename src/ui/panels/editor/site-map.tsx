@@ -1,19 +1,27 @@
-/** Places and cables as they stand: a place is dragged, or moved by the arrow keys. */
+/** The editor's map of sites and links. Sites are moved by dragging or with the arrow keys. */
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { PointerEvent } from 'react';
 import { MUMBAI } from '../../../atlas/mumbai.ts';
 import type { LonLat } from '../../../atlas/mumbai.ts';
 import type { Scenario } from '../../../engine/index.ts';
-import { withValue } from '../../../store/draft/edits.ts';
-import { placeName } from '../../../words/names.ts';
-import { isAcrossIndia } from '../../told/drawn-stage.ts';
+import { withValue } from '../../../store/editor/edits.ts';
+import { placeName } from '../../../i18n/names.ts';
+import { isAcrossIndia } from '../../text/map-choice.ts';
 import { AS_BUTTON } from '../../map/roles.ts';
-import { useWords } from '../../base/context.ts';
-import { useDesk } from './context.ts';
-import { MAP, frameAround, landPath, placeAt, placed, pointOf, shows } from './map-frame.ts';
-import type { MapFrame } from './map-frame.ts';
+import { useMessages } from '../../base/context.ts';
+import { useEditor } from './context.ts';
+import {
+  MAP,
+  frameAround,
+  landPath,
+  placeAt,
+  sitesWithCoordinates,
+  pointOf,
+  shows,
+} from './map-frame.ts';
+import type { GeoBounds } from './map-frame.ts';
 
-/** Drawing units a key moves a place; with Shift it moves that many times as far. */
+/** STEP: SVG units moved per arrow key press. FAR: multiplier with Shift. */
 const STEP = 4;
 const FAR = 5;
 const ARROWS: Readonly<Record<string, readonly [x: number, y: number]>> = {
@@ -23,24 +31,24 @@ const ARROWS: Readonly<Record<string, readonly [x: number, y: number]>> = {
   ArrowDown: [0, 1],
 };
 
-/** Drawing units a press may wander without being a drag. */
+/** SVG units moved before a press becomes a drag. */
 const SLOP = 4;
 
-/** A place in the hand, in drawing units. */
+/** State of a site drag, in SVG units. */
 interface Grip {
   readonly from: { readonly x: number; readonly y: number };
-  /** From the pointer to the middle of the place: it does not jump to the finger. */
+  /** Offset from the pointer to the site's centre, so that the site does not jump to the pointer. */
   readonly off: { readonly x: number; readonly y: number };
   dragged: boolean;
 }
 
-/** A drawing whose parts can be pressed. */
+/** Role for an SVG that has interactive children. */
 const AS_GROUP = { role: 'group' } as const;
 
 type Rings = readonly (readonly LonLat[])[];
 const COAST: Rings = MUMBAI.rings.map(({ points }) => points);
 
-/** The coast of Mumbai; across India the country's, once it is here. */
+/** The land outline: Mumbai's coast or, for a scenario across India, the lazy-loaded country outline. */
 function useLand(draft: Scenario): Rings {
   const across = isAcrossIndia(draft);
   const [country, setCountry] = useState<Rings>([]);
@@ -50,33 +58,36 @@ function useLand(draft: Scenario): Rings {
       .then(({ ABROAD, COUNTRY }) =>
         setCountry([...ABROAD, ...COUNTRY].map(({ points }) => points)),
       )
-      // The places still stand where they are.
+      // If the outline fails to load, the sites are still drawn without land.
       .catch(() => undefined);
   }, [across]);
   return across ? country : COAST;
 }
 
-/** Stands still while places move within it: else the last one at the edge would never seem to. */
-function useFrame(draft: Scenario): readonly [MapFrame, () => void] {
-  const places = placed(draft);
-  const [kept, setKept] = useState<{ frame: MapFrame; count: number } | null>(null);
+/**
+ * The map's bounds, fixed while the sites stay inside. Otherwise a site dragged at the edge would not appear to
+ * move.
+ */
+function useFrame(draft: Scenario): readonly [GeoBounds, () => void] {
+  const places = sitesWithCoordinates(draft);
+  const [saved, setSaved] = useState<{ frame: GeoBounds; count: number } | null>(null);
   const fits =
-    kept !== null &&
-    kept.count === places.length &&
-    places.every((place) => shows(kept.frame, place));
+    saved !== null &&
+    saved.count === places.length &&
+    places.every((place) => shows(saved.frame, place));
   const frame = useMemo(
-    () => (fits ? kept.frame : frameAround(places)),
-    // Anew only when it no longer fits.
+    () => (fits ? saved.frame : frameAround(places)),
+    // Recompute the bounds only when the sites no longer fit.
     // oxlint-disable-next-line react/exhaustive-deps
-    [fits, kept, places.length, fits ? null : draft],
+    [fits, saved, places.length, fits ? null : draft],
   );
   useEffect(() => {
-    if (!fits) setKept({ frame, count: places.length });
+    if (!fits) setSaved({ frame, count: places.length });
   }, [fits, frame, places.length]);
-  return [frame, () => setKept(null)];
+  return [frame, () => setSaved(null)];
 }
 
-/** Those whose names do not lie over one that is shown. */
+/** The ids of the sites whose labels do not overlap an earlier visible label. */
 function legible(
   points: readonly (readonly [id: string, at: { readonly x: number; readonly y: number }])[],
 ): ReadonlySet<string> {
@@ -90,18 +101,20 @@ function legible(
 }
 
 export function SiteMap() {
-  const words = useWords();
-  const { draft, says } = useDesk();
+  const words = useMessages();
+  const { draft, says: text } = useEditor();
   const [frame, showAll] = useFrame(draft);
   const rings = useLand(draft);
   const land = useMemo(() => landPath(frame, rings), [frame, rings]);
   const svg = useRef<SVGSVGElement>(null);
-  const [said, setSaid] = useState('');
-  const points = new Map(placed(draft).map((site) => [site.id, pointOf(frame, site)]));
+  const [announcement, setAnnouncement] = useState('');
+  const points = new Map(
+    sitesWithCoordinates(draft).map((site) => [site.id, pointOf(frame, site)]),
+  );
   const named = legible([...points]);
-  const tell = (id: string, lon: number, lat: number) => {
+  const announce = (id: string, lon: number, lat: number) => {
     const place = placeName(words, id);
-    setSaid(says.map.at({ place, lon: lon.toFixed(4), lat: lat.toFixed(4) }));
+    setAnnouncement(text.map.at({ place, lon: lon.toFixed(4), lat: lat.toFixed(4) }));
   };
   return (
     <div className="edit-map">
@@ -109,7 +122,7 @@ export function SiteMap() {
         ref={svg}
         viewBox={`0 0 ${MAP.width} ${MAP.height}`}
         {...AS_GROUP}
-        aria-label={says.map.label}
+        aria-label={text.map.label}
       >
         <path className="edit-land" d={land} />
         {draft.fibres.map(({ id, a, b }, i) => {
@@ -137,7 +150,7 @@ export function SiteMap() {
                 at={at}
                 named={named.has(site.id)}
                 stage={svg}
-                tell={tell}
+                tell={announce}
               />
             )
           );
@@ -145,9 +158,9 @@ export function SiteMap() {
       </svg>
       <div className="edit-map-foot">
         <button type="button" className="link" onClick={showAll}>
-          {says.map.whole}
+          {text.map.whole}
         </button>
-        <output className="second">{said}</output>
+        <output className="second">{announcement}</output>
       </div>
     </div>
   );
@@ -155,15 +168,15 @@ export function SiteMap() {
 
 function SiteHandle(props: {
   readonly index: number;
-  readonly frame: MapFrame;
+  readonly frame: GeoBounds;
   readonly at: { readonly x: number; readonly y: number };
-  /** Its name does not lie over another's; else it shows with the hand or the focus on it. */
+  /** If false, the label would overlap another and is shown only on hover or focus. */
   readonly named: boolean;
   readonly stage: React.RefObject<SVGSVGElement | null>;
   readonly tell: (id: string, lon: number, lat: number) => void;
 }) {
-  const words = useWords();
-  const { editor, draft, says } = useDesk();
+  const words = useMessages();
+  const { editor, draft, says: text } = useEditor();
   const { index, frame, at } = props;
   const site = draft.sites[index];
   const grip = useRef<Grip | null>(null);
@@ -172,13 +185,13 @@ function SiteHandle(props: {
   const hosts = draft.hosts.filter((host) => host.site === site.id).length;
   const moveTo = (x: number, y: number) => {
     const { lon, lat } = placeAt(frame, x, y);
-    // One drag is one edit, and so are the arrow keys until the place is left.
+    // A drag is one undo step, as is a series of arrow key presses until blur.
     editor.edit(`sites.${index}`, (now) =>
       withValue(withValue(now, ['sites', index, 'lon'], lon), ['sites', index, 'lat'], lat),
     );
     props.tell(site.id, lon, lat);
   };
-  /** Where the pointer is on the drawing. */
+  /** The pointer's position in SVG units. */
   const pointer = ({ clientX, clientY }: PointerEvent): { x: number; y: number } => {
     const box = props.stage.current?.getBoundingClientRect();
     const scale = box ? MAP.width / box.width : 1;
@@ -195,7 +208,7 @@ function SiteHandle(props: {
     const held = grip.current;
     if (!held || !event.currentTarget.hasPointerCapture(event.pointerId)) return;
     const { x, y } = pointer(event);
-    // A finger that taps is never quite still.
+    // Ignore the small movement that comes with a tap.
     if (!held.dragged && Math.hypot(x - held.from.x, y - held.from.y) < SLOP) return;
     held.dragged = true;
     const keep = (value: number, most: number) => Math.min(most - 4, Math.max(4, value));
@@ -206,7 +219,7 @@ function SiteHandle(props: {
     <g
       className="edit-site"
       {...AS_BUTTON}
-      aria-label={says.map.place({ place: name })}
+      aria-label={text.map.place({ place: name })}
       transform={`translate(${at.x} ${at.y})`}
       onPointerDown={take}
       onPointerMove={drag}

@@ -1,53 +1,57 @@
-/** What happens by itself: each fault or act with its moment and what it is about. */
+/** The editor's timeline section: the scripted interventions, each with its time and target. */
 import type { Intervention } from '../../../engine/index.ts';
-import { withValue } from '../../../store/draft/edits.ts';
-import { parseSetPath, setPath } from '../../../store/draft/draft.ts';
-import type { SetWhat } from '../../../store/draft/draft.ts';
+import { withValue } from '../../../store/editor/edits.ts';
+import { parseSetPath, setPath } from '../../../store/editor/draft.ts';
+import type { SetWhat } from '../../../store/editor/draft.ts';
 import { MODES } from '../../../store/run/main-service.ts';
-import type { Messages } from '../../../words/en.ts';
-import { moment } from '../../../words/format.ts';
-import type { EditorMessages } from '../../../words/load-editor.ts';
-import { fibreName, personName, placeName } from '../../../words/names.ts';
-import { useWords } from '../../base/context.ts';
-import { wordsAt } from '../../told/words-at.ts';
-import { useDesk } from './context.ts';
+import type { Messages } from '../../../i18n/en.ts';
+import { moment } from '../../../i18n/format.ts';
+import type { EditorMessages } from '../../../i18n/load-editor.ts';
+import { fibreName, personName, placeName } from '../../../i18n/names.ts';
+import { useMessages } from '../../base/context.ts';
+import { wordsAt } from '../../text/words-at.ts';
+import { useEditor } from './context.ts';
 import { ChoiceField, NumberField, PicksField, useSet } from './fields.tsx';
 import type { Option } from './fields.tsx';
 import { AddButton, Item, Section } from './folds.tsx';
-import { ACT_KINDS, newAct, nextAct } from './new-act.ts';
-import type { ActKind } from './new-act.ts';
-import { useAppend } from './stage-parts.tsx';
-import { ClientAct, askOf } from './timeline-client.tsx';
+import {
+  EDITOR_INTERVENTION_KINDS,
+  defaultIntervention,
+  suggestIntervention,
+} from './new-intervention.ts';
+import type { EditorInterventionKind } from './new-intervention.ts';
+import { useAppend } from './topology-sections.tsx';
+import { ClientInterventionFields, requestKindOf } from './timeline-client.tsx';
 
 type Of<K extends Intervention['kind']> = Extract<Intervention, { kind: K }>;
 
 const SECOND = 1_000_000;
 
 export function Timeline() {
-  const words = useWords();
-  const { draft, says } = useDesk();
+  const words = useMessages();
+  const { draft, says: text } = useEditor();
   const append = useAppend();
   const last = Math.max(0, ...draft.timeline.map(({ at }) => (Number.isFinite(at) ? at : 0)));
-  const next = nextAct(draft, last + 2 * SECOND);
+  const next = suggestIntervention(draft, last + 2 * SECOND);
   return (
     <Section name="timeline" count={draft.timeline.length}>
-      {draft.timeline.length === 0 && <p>{says.empty}</p>}
+      {draft.timeline.length === 0 && <p>{text.empty}</p>}
       {draft.timeline.map((act, i) => (
         <Item
           key={i}
           path={`timeline.${i}`}
-          title={says.moment({
+          title={text.moment({
             at: Number.isFinite(act.at) ? moment(act.at) : '?',
-            act: says.acts[act.kind],
+            act: text.acts[act.kind],
           })}
-          detail={detailOf(words, wordsAt(says, draft, `timeline.${i}`), act)}
+          detail={detailOf(words, wordsAt(text, draft, `timeline.${i}`), act)}
           without={(now) => withValue(now, ['timeline', i], undefined)}
         >
-          <Act index={i} act={act} />
+          <InterventionFields index={i} act={act} />
         </Item>
       ))}
       <AddButton
-        label={says.add.act}
+        label={text.add.act}
         disabled={next === null}
         onAdd={() => next && append('timeline', next)}
       />
@@ -55,8 +59,8 @@ export function Timeline() {
   );
 }
 
-/** What it is about, in a few names. */
-function detailOf(words: Messages, says: EditorMessages, act: Intervention): string {
+/** Summarises an intervention's targets by name. */
+function detailOf(words: Messages, text: EditorMessages, act: Intervention): string {
   if ('fibres' in act) return act.fibres.map((id) => fibreName(words, id)).join(', ');
   if ('pairs' in act) {
     const between = ([a, b]: readonly [string, string]) =>
@@ -68,35 +72,43 @@ function detailOf(words: Messages, says: EditorMessages, act: Intervention): str
   if (act.kind === 'switch') return words.rules[act.mode].choice;
   const who = 'client' in act ? [personName(words, act.client)] : [];
   const where = 'host' in act ? [placeName(words, act.host)] : [];
-  const what = act.kind === 'invoke' ? [says.asks[askOf(act)]] : [];
+  const what = act.kind === 'invoke' ? [text.asks[requestKindOf(act)]] : [];
   return [...who, ...where, ...what].join(', ');
 }
 
-function Act({ index, act }: { readonly index: number; readonly act: Intervention }) {
-  const { editor, draft, says } = useDesk();
+function InterventionFields({
+  index,
+  act,
+}: {
+  readonly index: number;
+  readonly act: Intervention;
+}) {
+  const { editor, draft, says: text } = useEditor();
   const path = `timeline.${index}`;
-  const kinds = ACT_KINDS.filter((kind) => kind === act.kind || newAct(draft, kind, act.at));
+  const kinds = EDITOR_INTERVENTION_KINDS.filter(
+    (kind) => kind === act.kind || defaultIntervention(draft, kind, act.at),
+  );
   const choose = (kind: string) => {
-    const next = newAct(draft, kind as ActKind, act.at);
+    const next = defaultIntervention(draft, kind as EditorInterventionKind, act.at);
     if (next) editor.edit(null, (now) => withValue(now, ['timeline', index], next));
   };
   return (
     <>
-      <NumberField path={`${path}.at`} label={says.fields.at} unit="s" />
+      <NumberField path={`${path}.at`} label={text.fields.at} unit="s" />
       <ChoiceField
         path={`${path}.kind`}
-        label={says.fields.act}
-        options={kinds.map((value) => ({ value, label: says.acts[value] }))}
+        label={text.fields.act}
+        options={kinds.map((value) => ({ value, label: text.acts[value] }))}
         onChoose={choose}
       />
-      <About path={path} act={act} />
+      <KindFields path={path} act={act} />
     </>
   );
 }
 
-/** The fields of its kind. */
-function About({ path, act }: { readonly path: string; readonly act: Intervention }) {
-  const { says } = useDesk();
+/** The fields specific to the intervention's kind. */
+function KindFields({ path, act }: { readonly path: string; readonly act: Intervention }) {
+  const { says: text } = useEditor();
   switch (act.kind) {
     case 'cut':
     case 'heal':
@@ -105,7 +117,7 @@ function About({ path, act }: { readonly path: string; readonly act: Interventio
       return (
         <>
           <Cables path={path} act={act} />
-          <NumberField path={`${path}.duration`} label={says.fields.stormFor} unit="s" />
+          <NumberField path={`${path}.duration`} label={text.fields.stormFor} unit="s" />
         </>
       );
     case 'crash':
@@ -117,7 +129,7 @@ function About({ path, act }: { readonly path: string; readonly act: Interventio
       return (
         <>
           <Machine path={path} />
-          <NumberField path={`${path}.offset`} label={says.fields.offset} unit="ms" />
+          <NumberField path={`${path}.offset`} label={text.fields.offset} unit="ms" />
         </>
       );
     case 'block':
@@ -134,19 +146,19 @@ function About({ path, act }: { readonly path: string; readonly act: Interventio
     case 'move':
     case 'invoke':
     case 'answer':
-      return <ClientAct path={path} act={act} />;
+      return <ClientInterventionFields path={path} act={act} />;
     case 'message':
       return (
         <ChoiceField
           path={`${path}.deed`}
-          label={says.deeds.label}
-          options={DEEDS.map((deed) => ({ value: deed, label: says.deeds[deed] }))}
+          label={text.deeds.label}
+          options={MESSAGE_ACTIONS.map((action) => ({ value: action, label: text.deeds[action] }))}
         />
       );
   }
 }
 
-const DEEDS = ['drop', 'double', 'hold', 'release'] as const;
+const MESSAGE_ACTIONS = ['drop', 'double', 'hold', 'release'] as const;
 
 function Cables({
   path,
@@ -155,18 +167,18 @@ function Cables({
   readonly path: string;
   readonly act: Of<'cut' | 'heal' | 'storm'>;
 }) {
-  const words = useWords();
-  const { draft, says } = useDesk();
+  const words = useMessages();
+  const { draft, says: text } = useEditor();
   const set = useSet();
   const where = act.kind === 'cut' ? act.where : undefined;
   return (
     <PicksField
       path={`${path}.fibres`}
-      label={says.fields.fibres}
+      label={text.fields.fibres}
       options={draft.fibres.map(({ id }) => ({ value: id, label: fibreName(words, id) }))}
       chosen={act.fibres}
       onChoose={(fibres) => {
-        // Where each is cut stays beside it; a new one is cut in its middle.
+        // Each link keeps its cut position; a newly added link is cut in the middle.
         const marks = where && {
           where: fibres.map((id) => where[act.fibres.indexOf(id)] ?? 500),
         };
@@ -177,14 +189,14 @@ function Cables({
 }
 
 function useHostOptions(): Option[] {
-  const words = useWords();
-  const { draft } = useDesk();
+  const words = useMessages();
+  const { draft } = useEditor();
   return draft.hosts.map(({ id }) => ({ value: id, label: placeName(words, id) }));
 }
 
 function Machine({ path }: { readonly path: string }) {
-  const { says } = useDesk();
-  return <ChoiceField path={`${path}.host`} label={says.fields.host} options={useHostOptions()} />;
+  const { says: text } = useEditor();
+  return <ChoiceField path={`${path}.host`} label={text.fields.host} options={useHostOptions()} />;
 }
 
 function Pairs({
@@ -194,8 +206,8 @@ function Pairs({
   readonly path: string;
   readonly pairs: readonly (readonly [string, string])[];
 }) {
-  const words = useWords();
-  const { draft, says } = useDesk();
+  const words = useMessages();
+  const { draft, says: text } = useEditor();
   const set = useSet();
   const hosts = useHostOptions();
   const free = freePair(
@@ -204,19 +216,19 @@ function Pairs({
   );
   return (
     <fieldset className="edit-pairs">
-      <legend>{says.fields.pairs}</legend>
+      <legend>{text.fields.pairs}</legend>
       {pairs.map(([from, to], i) => (
         <div key={i} className="edit-row">
-          <ChoiceField path={`${path}.pairs.${i}.0`} label={says.fields.from} options={hosts} />
-          <ChoiceField path={`${path}.pairs.${i}.1`} label={says.fields.to} options={hosts} />
+          <ChoiceField path={`${path}.pairs.${i}.0`} label={text.fields.from} options={hosts} />
+          <ChoiceField path={`${path}.pairs.${i}.1`} label={text.fields.to} options={hosts} />
           {pairs.length > 1 && (
             <button
               type="button"
               className="link"
               onClick={() => set(`${path}.pairs`, pairs.toSpliced(i, 1))}
             >
-              {says.remove({
-                what: says.things.way({
+              {text.remove({
+                what: text.things.way({
                   name: `${placeName(words, from)} → ${placeName(words, to)}`,
                 }),
               })}
@@ -225,7 +237,7 @@ function Pairs({
         </div>
       ))}
       <AddButton
-        label={says.add.pair}
+        label={text.add.pair}
         disabled={free === null}
         onAdd={() => set(`${path}.pairs`, [...pairs, free])}
       />
@@ -233,7 +245,7 @@ function Pairs({
   );
 }
 
-/** The way back of the last one if it is free, else any that is. */
+/** An unused host pair: the reverse of the last pair if available, otherwise any. Null if all are used. */
 function freePair(
   hosts: readonly string[],
   pairs: readonly (readonly [string, string])[],
@@ -248,24 +260,28 @@ function freePair(
   return null;
 }
 
-const NEUTRAL: Readonly<Record<SetWhat, number>> = { loss: 0.05, extra: 20_000, disk: 20_000 };
+const DEFAULT_VALUES: Readonly<Record<SetWhat, number>> = {
+  loss: 0.05,
+  extra: 20_000,
+  disk: 20_000,
+};
 
 function Setting({ path, act }: { readonly path: string; readonly act: Of<'set'> }) {
-  const words = useWords();
-  const { draft, says } = useDesk();
+  const words = useMessages();
+  const { draft, says: text } = useEditor();
   const set = useSet();
   const of = (what: SetWhat, ids: readonly { readonly id: string }[]): Option[] =>
     ids.map(({ id }) => ({
       value: setPath({ what, id }),
-      label: says.sets[what]({
+      label: text.sets[what]({
         name: what === 'disk' ? placeName(words, id) : fibreName(words, id),
       }),
     }));
   const target = parseSetPath(act.path);
   const choose = (chosen: string) => {
     const next = parseSetPath(chosen);
-    // A share is no delay: another kind of number begins anew.
-    const value = next && next.what !== target?.what ? NEUTRAL[next.what] : act.value;
+    // Reset the value when the kind of setting changes, since a loss rate is not a delay.
+    const value = next && next.what !== target?.what ? DEFAULT_VALUES[next.what] : act.value;
     set(path, { ...act, path: chosen, value });
   };
   return (
@@ -273,7 +289,7 @@ function Setting({ path, act }: { readonly path: string; readonly act: Of<'set'>
       <ChoiceField
         wide
         path={`${path}.path`}
-        label={says.fields.path}
+        label={text.fields.path}
         options={[
           ...of('loss', draft.fibres),
           ...of('extra', draft.fibres),
@@ -283,17 +299,17 @@ function Setting({ path, act }: { readonly path: string; readonly act: Of<'set'>
       />
       <NumberField
         path={`${path}.value`}
-        label={says.fields.value}
+        label={text.fields.value}
         unit={target?.what === 'loss' ? 'percent' : 'ms'}
       />
     </>
   );
 }
 
-/** Which copies of a service decide from then on. */
+/** Fields for a membership change: the service and its new voters. */
 function Members({ path, act }: { readonly path: string; readonly act: Of<'members'> }) {
-  const words = useWords();
-  const { draft, says } = useDesk();
+  const words = useMessages();
+  const { draft, says: text } = useEditor();
   const set = useSet();
   const hosts = draft.services[act.service]?.hosts ?? [];
   const choose = (service: string) =>
@@ -302,13 +318,13 @@ function Members({ path, act }: { readonly path: string; readonly act: Of<'membe
     <>
       <ChoiceField
         path={`${path}.service`}
-        label={says.fields.service}
+        label={text.fields.service}
         options={Object.keys(draft.services).map((value) => ({ value, label: value }))}
         onChoose={choose}
       />
       <PicksField
         path={`${path}.hosts`}
-        label={says.fields.deciders}
+        label={text.fields.deciders}
         options={hosts.map((value) => ({ value, label: placeName(words, value) }))}
         chosen={act.hosts}
         onChoose={(chosen) => set(`${path}.hosts`, [...chosen])}
@@ -317,20 +333,20 @@ function Members({ path, act }: { readonly path: string; readonly act: Of<'membe
   );
 }
 
-/** Which rule a service has from then on. */
+/** Fields for a mode switch: the service and its new mode. */
 function Switch({ path }: { readonly path: string }) {
-  const words = useWords();
-  const { draft, says } = useDesk();
+  const words = useMessages();
+  const { draft, says: text } = useEditor();
   return (
     <>
       <ChoiceField
         path={`${path}.service`}
-        label={says.fields.service}
+        label={text.fields.service}
         options={Object.keys(draft.services).map((value) => ({ value, label: value }))}
       />
       <ChoiceField
         path={`${path}.mode`}
-        label={says.fields.mode}
+        label={text.fields.mode}
         options={MODES.map((value) => ({ value, label: words.rules[value].choice }))}
       />
     </>

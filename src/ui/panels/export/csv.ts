@@ -1,14 +1,14 @@
-/** A table as RFC 4180 has it, so that any spreadsheet opens it. */
+/** Writes tables as RFC 4180 CSV. */
 
-export type Cell = string | number | null;
+export type CsvCell = string | number | null;
 
-/** Its first row names the columns. */
-export type Table = readonly (readonly Cell[])[];
+/** Rows of cells. The first row holds the column names. */
+export type Table = readonly (readonly CsvCell[])[];
 
-/** A text that a spreadsheet would take for a formula: whoever shared a run may have named things. */
+/** Matches text that a spreadsheet would run as a formula. Names in a shared run are untrusted. */
 const FORMULA = /^[=+\-@\t\r]/;
 
-function cellText(cell: Cell): string {
+function cellText(cell: CsvCell): string {
   if (cell === null) return '';
   if (typeof cell === 'number') return String(cell);
   const text = FORMULA.test(cell) ? `'${cell}` : cell;
@@ -16,10 +16,10 @@ function cellText(cell: Cell): string {
 }
 
 /**
- * Tables of several systems as one: whose a row is stands first, under `heading`, and each column once,
- * also where some of them have it and others not. A single table stays as it is.
+ * Merges several systems' tables: a first column `heading` names each row's system, followed by the union of their
+ * columns. A single table is returned unchanged.
  */
-export function together(
+export function mergeTables(
   heading: string,
   tables: readonly { readonly of: string; readonly table: Table }[],
 ): Table {
@@ -33,7 +33,7 @@ export function together(
   return [[heading, ...columns], ...rows];
 }
 
-/** The mark at the beginning tells spreadsheets that it is UTF-8. */
+/** Serialises a table, with a byte order mark so that spreadsheets detect UTF-8. */
 export function csvOf(rows: Table): string {
   return `\uFEFF${rows.map((row) => `${row.map(cellText).join(',')}\r\n`).join('')}`;
 }

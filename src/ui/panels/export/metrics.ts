@@ -1,72 +1,72 @@
 /**
- * The numbers that the meters and their drawers print, as tables. Each row has a name that no language
- * changes, the number, what it is a part of, its unit, and what the page calls it.
+ * Exports the metrics as tables. Each row has a language-independent name, a value, its total, a unit and the
+ * localised label.
  */
-import { lookedAt } from '../../../store/run/looked.ts';
-import { ruleNow } from '../../../store/run/main-service.ts';
+import { focusOf } from '../../../store/run/focus.ts';
+import { currentMode } from '../../../store/run/main-service.ts';
 import type { State } from '../../../store/state/state.ts';
-import type { Messages } from '../../../words/en.ts';
-import type { MeterMessages } from '../../../words/load-meters.ts';
-import type { ShareMessages } from '../../../words/load-share.ts';
-import { personName } from '../../../words/names.ts';
-import { levelsInForce, ruleText } from '../../told/caption-text.ts';
+import type { Messages } from '../../../i18n/en.ts';
+import type { MeterMessages } from '../../../i18n/load-meters.ts';
+import type { ShareMessages } from '../../../i18n/load-share.ts';
+import { personName } from '../../../i18n/names.ts';
+import { levelsInForce, modeWithLevelsText } from '../../text/caption-text.ts';
 import { columnsOf } from '../charts/buckets.ts';
-import { apartOf, latencyOf, messagesOf, stripsOf } from '../charts/series.ts';
-import { answeredRows, contradicting } from '../../told/counts.ts';
-import { healedOf } from '../meters/healed.ts';
-import { copiesShown } from '../meters/copies.tsx';
-import { GUARANTEES } from '../meters/sessions.tsx';
-import { amountAsked } from '../../told/phone-text.ts';
-import { answersOf } from '../../told/evidence.ts';
-import type { Cell, Table } from './csv.ts';
+import { divergenceSeries, latencySeries, messagesOf, stripsOf } from '../charts/series.ts';
+import { answeredRows, violatingOperationIds } from '../../text/counts.ts';
+import { convergenceAfterRepair } from '../meters/convergence.ts';
+import { shownReplicaCount } from '../meters/replicas.tsx';
+import { DISPLAYED_GUARANTEES } from '../meters/sessions.tsx';
+import { amountAsked } from '../../text/phone-text.ts';
+import { operationsWithReplies } from '../../text/evidence.ts';
+import type { CsvCell, Table } from './csv.ts';
 
-export interface Told {
+export interface MetricsExportSource {
   readonly words: Messages;
   readonly meters: MeterMessages;
   readonly state: Pick<State, 'scenario' | 'run' | 'mode' | 'slice'>;
 }
 
-type Row = readonly [name: string, value: Cell, of: Cell, unit: string, means: string];
+type Row = readonly [name: string, value: CsvCell, of: CsvCell, unit: string, means: string];
 
 const MICROS_A_MS = 1000;
 const inMs = (micros: number | null): number | null =>
   micros === null ? null : micros / MICROS_A_MS;
 
-/** All of them at the moment on screen. */
-export function totals(told: Told): Table {
+/** All metrics at the playhead. */
+export function totals(source: MetricsExportSource): Table {
   return [
     ['name', 'value', 'of', 'unit', 'means'],
-    ...runRows(told),
-    ...meterRows(told),
-    ...latencyRows(told),
-    ...copyRows(told),
-    ...sessionRows(told),
+    ...runRows(source),
+    ...meterRows(source),
+    ...latencyRows(source),
+    ...replicaRows(source),
+    ...sessionRows(source),
   ];
 }
 
-function runRows({ words, state }: Told): readonly Row[] {
+function runRows({ words, state }: MetricsExportSource): readonly Row[] {
   const { scenario, run, slice } = state;
-  const mode = ruleNow(state);
+  const mode = currentMode(state);
   const { writes, reads } = levelsInForce(scenario, mode);
-  const says = ruleText(words, scenario, mode);
+  const text = modeWithLevelsText(words, scenario, mode);
   return [
     ['scenario', scenario.name, null, '', ''],
-    ['rule', mode, null, '', says],
-    ['rule.write', writes.need, writes.of, '', says],
-    ['rule.read', reads.need, reads.of, '', says],
+    ['rule', mode, null, '', text],
+    ['rule.write', writes.need, writes.of, '', text],
+    ['rule.read', reads.need, reads.of, '', text],
     ['seed', run.seed, null, '', ''],
     ['simulatedMs', inMs(slice.time), null, 'ms', ''],
     ['traceHash', slice.traceHash, null, '', ''],
   ];
 }
 
-/** Availability and consistency, and what stands behind them. */
-function meterRows({ words, meters, state }: Told): readonly Row[] {
+/** Rows for availability and consistency. */
+function meterRows({ words, meters, state }: MetricsExportSource): readonly Row[] {
   const { slice } = state;
   const { answered, sinceStart } = words.meters;
   const since = slice.cutSince === null ? sinceStart : meters.sinceCut;
   const { formal, freshness, epoch, violations } = slice;
-  const answers = answersOf(slice.operations).length;
+  const answers = operationsWithReplies(slice.operations).length;
   return [
     ...answeredRows(words, state).map((row): Row => [
       `answered.${row.id}`,
@@ -82,7 +82,7 @@ function meterRows({ words, meters, state }: Told): readonly Row[] {
       '',
       meters.definitions[definition],
     ]),
-    ['contradicting', contradicting(state).length, answers, '', meters.inViolations],
+    ['contradicting', violatingOperationIds(state).length, answers, '', meters.inViolations],
     ['contradictions', violations.length, null, '', meters.charts.contradiction],
     [
       'contradictions.sinceAgreed',
@@ -101,7 +101,7 @@ function meterRows({ words, meters, state }: Told): readonly Row[] {
   ];
 }
 
-function latencyRows({ meters, state: { slice } }: Told): readonly Row[] {
+function latencyRows({ meters, state: { slice } }: MetricsExportSource): readonly Row[] {
   const kinds = { read: meters.check, write: meters.payment };
   return (['read', 'write'] as const).flatMap((kind): Row[] => {
     const { count, p50, p99, max } = slice.meters.latency[kind];
@@ -115,17 +115,21 @@ function latencyRows({ meters, state: { slice } }: Told): readonly Row[] {
   });
 }
 
-/** Old answers, copies that differ, lost payments, messages. */
-function copyRows({ words, meters, state: { scenario, run, slice } }: Told): readonly Row[] {
+/** Rows for stale reads, divergence, lost writes and message counts. */
+function replicaRows({
+  words,
+  meters,
+  state: { scenario, run, slice },
+}: MetricsExportSource): readonly Row[] {
   const { stale, divergence, hints, traffic } = slice.meters;
-  const copies = copiesShown(scenario);
-  const unit = lookedAt(scenario).kept === 'rupees' ? 'INR' : '';
-  const healed = healedOf(scenario, run, slice);
+  const copies = shownReplicaCount(scenario);
+  const unit = focusOf(scenario).kept === 'rupees' ? 'INR' : '';
+  const healed = convergenceAfterRepair(scenario, run, slice);
   const lost = slice.lostWrites.flatMap(({ version }) =>
     slice.operations.filter(({ id }) => id === version),
   );
   const amount = lost.reduce((sum, one) => sum + amountAsked(one), 0);
-  // An answer as well, which is neither a check nor a payment that went through.
+  // A declined payment counts as answered, but is neither a read nor a successful write.
   const declined = slice.operations.filter(({ outcome }) => outcome === 'declined').length;
   const { charts } = meters;
   return [
@@ -151,9 +155,9 @@ function copyRows({ words, meters, state: { scenario, run, slice } }: Told): rea
   ];
 }
 
-function sessionRows({ words, meters, state: { slice } }: Told): readonly Row[] {
+function sessionRows({ words, meters, state: { slice } }: MetricsExportSource): readonly Row[] {
   return slice.phones.flatMap(({ client, session }) =>
-    GUARANTEES.map((guarantee): Row => {
+    DISPLAYED_GUARANTEES.map((guarantee): Row => {
       const { checked, undecided, violations } = session[guarantee];
       return [
         `session.${client}.${guarantee}`,
@@ -166,8 +170,11 @@ function sessionRows({ words, meters, state: { slice } }: Told): readonly Row[] 
   );
 }
 
-/** What the charts draw, a row a column: a second, or more of them where the run is long. */
-export function bySecond({ words, meters, state }: Told, says: ShareMessages): Table {
+/** The charts' data, one row per chart column: one second, or several in a long run. */
+export function bySecond(
+  { words, meters, state }: MetricsExportSource,
+  text: ShareMessages,
+): Table {
   const { scenario, slice } = state;
   const { operations } = slice;
   const { samples } = slice.meters;
@@ -178,13 +185,13 @@ export function bySecond({ words, meters, state }: Told, says: ShareMessages): T
     columns,
     answeredRows(words, { scenario, slice: { ...slice, cutSince: null } }),
   );
-  const { half, most } = latencyOf(columns, operations);
-  const { behind, keys } = apartOf(columns, samples);
+  const { half, most } = latencySeries(columns, operations);
+  const { behind, keys } = divergenceSeries(columns, samples);
   const { sent, serving, died } = messagesOf(columns, samples);
   const series = [
     ...strips.flatMap(({ name, answered, closed }) => [
-      { head: says.keep.answeredAt({ place: name }), values: answered },
-      { head: says.keep.askedAt({ place: name }), values: closed },
+      { head: text.keep.answeredAt({ place: name }), values: answered },
+      { head: text.keep.askedAt({ place: name }), values: closed },
     ]),
     { head: `${charts.half} (ms)`, values: half.map(inMs) },
     { head: `${charts.most} (ms)`, values: most.map(inMs) },

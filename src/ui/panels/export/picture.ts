@@ -1,38 +1,38 @@
 /**
- * The map as a picture that stands by itself, on a slide or in a chat: what is said above it, what the
- * phones and the verdict say below. Nothing in it leads outside, and every colour is its own.
+ * Exports the map as a standalone image, with the caption above and the phones' values and verdict below. It has
+ * no external references, and all colours are inlined.
  */
-import { ruleNow } from '../../../store/run/main-service.ts';
+import { currentMode } from '../../../store/run/main-service.ts';
 import { outcomesOf } from '../../../store/run/recounts.ts';
 import type { State } from '../../../store/state/state.ts';
-import { SvgContext, escaped } from '../../../view/svg-context.ts';
-import { textWidth } from '../../../view/text-width.ts';
-import type { Messages } from '../../../words/en.ts';
-import { moment, rupees } from '../../../words/format.ts';
-import { personName } from '../../../words/names.ts';
-import { captionText, ruleText } from '../../told/caption-text.ts';
+import { SvgContext, escaped } from '../../../render/svg-context.ts';
+import { textWidth } from '../../../render/text-width.ts';
+import type { Messages } from '../../../i18n/en.ts';
+import { moment, rupees } from '../../../i18n/format.ts';
+import { personName } from '../../../i18n/names.ts';
+import { captionText, modeWithLevelsText } from '../../text/caption-text.ts';
 import { readPalette } from '../../map/palette.ts';
-import { caseOf, violationText, plainHeadline } from '../../told/evidence.ts';
-import { CARRIED, carriedFonts } from './font.ts';
-import { stillOf } from './still.ts';
+import { evidenceContext, violationText, plainHeadline } from '../../text/evidence.ts';
+import { EMBEDDED_FONT_FAMILY, embeddedFontsStyle } from './font.ts';
+import { svgSnapshot } from './svg-snapshot.ts';
 
-/** Between text and the picture's edge, in pixels. */
+/** Margin between the text and the image's edge, in pixels. */
 const MARGIN = 20;
 const LINE = 1.35;
-/** Wide enough to fill a projector. */
+/** PNG width in pixels, enough for a projector. */
 const PNG_WIDTH = 1920;
 
-/** Lines to the phones beside the map: the picture has their numbers below. */
-const TO_THE_CARDS = '.map-tether';
+/** Selects the tether lines to the phones, which are omitted because the image lists the phones below the map. */
+const TETHER_SELECTOR = '.map-tether';
 
-interface Said {
+interface TextBlock {
   readonly text: string;
   readonly size: number;
   readonly weight: 400 | 700;
 }
 
-/** Broken between words where a line is full. */
-export function linesOf({ text, size, weight }: Said, width: number): readonly string[] {
+/** Word-wraps text to `width` pixels. */
+export function wrapImageText({ text, size, weight }: TextBlock, width: number): readonly string[] {
   const lines: string[] = [];
   for (const word of text.split(' ')) {
     const longer = [lines.at(-1), word].filter(Boolean).join(' ');
@@ -43,12 +43,12 @@ export function linesOf({ text, size, weight }: Said, width: number): readonly s
   return lines;
 }
 
-/** Sentences under each other, from `top` on. */
-function block(said: readonly Said[], top: number, width: number) {
+/** Lays out paragraphs downwards from `top`. Returns their markup and bottom edge. */
+function block(said: readonly TextBlock[], top: number, width: number) {
   let y = top + MARGIN / 2;
   let markup = '';
   for (const one of said) {
-    for (const line of linesOf(one, width - 2 * MARGIN)) {
+    for (const line of wrapImageText(one, width - 2 * MARGIN)) {
       y += one.size * LINE;
       markup +=
         `<text x="${MARGIN}" y="${(y - 0.3 * one.size).toFixed(1)}" font-size="${one.size}"` +
@@ -58,19 +58,19 @@ function block(said: readonly Said[], top: number, width: number) {
   return { markup, bottom: Math.ceil(y + MARGIN / 2) };
 }
 
-const said = (broken: string | null): readonly Said[] =>
+const said = (broken: string | null): readonly TextBlock[] =>
   broken === null ? [] : [{ text: broken, size: 16, weight: 700 }];
 
-/** Where several stand beside each other: which it is, from the left, and its rule. */
+/** A compared system's heading: its number, counted from the left, and its mode. */
 export const headingOf = (words: Messages, state: State, index: number): string =>
-  `${index + 1}. ${ruleText(words, state.scenario, ruleNow(state))}`;
+  `${index + 1}. ${modeWithLevelsText(words, state.scenario, currentMode(state))}`;
 
-/** A picture asks nobody to act. */
+/** The caption as if the run were locked, so that it contains no call to action. */
 const captionOf = (words: Messages, state: State): string =>
   captionText(words, { ...state, lock: 'play' }).main;
 
-/** `heading`: which of several it is; alone it has the title that somebody gave it. */
-function above(words: Messages, state: State, heading: string | null): readonly Said[] {
+/** The text above a map. `heading` names a compared system; a single system uses the run's title, if any. */
+function above(words: Messages, state: State, heading: string | null): readonly TextBlock[] {
   const caption = captionOf(words, state);
   const first = heading ?? state.title;
   if (first === null) return [{ text: caption, size: 22, weight: 700 }];
@@ -80,13 +80,13 @@ function above(words: Messages, state: State, heading: string | null): readonly 
   ];
 }
 
-/** What the phones and the verdict say, and of which run. */
-export function below(words: Messages, state: State): readonly Said[] {
+/** The text below a map: the verdict, the phones' values, and the mode and time. */
+export function below(words: Messages, state: State): readonly TextBlock[] {
   const { scenario, slice } = state;
   const { operations, violations, verdict } = slice;
   const [first] = violations;
   const headline = first
-    ? violationText(caseOf(words, scenario, operations), first).headline
+    ? violationText(evidenceContext(words, scenario, operations), first).headline
     : plainHeadline(words, verdict, outcomesOf(operations));
   const phones = slice.phones.flatMap(({ name, balance }) =>
     balance === null ? [] : [`${personName(words, name)}: ${rupees(balance)}`],
@@ -95,9 +95,11 @@ export function below(words: Messages, state: State): readonly Said[] {
     { text: headline, size: 18, weight: 700 },
     ...(phones.length > 0 ? [{ text: phones.join(' · '), size: 16, weight: 400 as const }] : []),
     {
-      text: [ruleText(words, scenario, ruleNow(state)), moment(slice.time), words.app.name].join(
-        ' · ',
-      ),
+      text: [
+        modeWithLevelsText(words, scenario, currentMode(state)),
+        moment(slice.time),
+        words.app.name,
+      ].join(' · '),
       size: 14,
       weight: 400,
     },
@@ -109,25 +111,25 @@ const nextFrame = (): Promise<void> =>
     requestAnimationFrame(() => resolve());
   });
 
-/** What the map's painter paints next goes into a drawing, once: it asks its canvas what to paint on. */
+/** Captures the painter's next frame as SVG, by temporarily replacing the canvas's `getContext`. */
 async function messagesOn(canvas: HTMLCanvasElement): Promise<string> {
   const context = new SvgContext();
   Object.defineProperty(canvas, 'getContext', { configurable: true, value: () => context });
-  // The first may have been asked for before.
+  // Wait two frames, because the first may already have been requested.
   await nextFrame();
   await nextFrame();
   Reflect.deleteProperty(canvas, 'getContext');
   return context.markup;
 }
 
-/** What still moves on the map is where it leads to. */
-function settleMotion(stage: Element): void {
-  for (const animation of stage.getAnimations({ subtree: true })) {
+/** Jumps all finite animations on the map to their end. */
+function settleMotion(mapElement: Element): void {
+  for (const animation of mapElement.getAnimations({ subtree: true })) {
     if (animation.effect?.getComputedTiming().endTime !== Infinity) animation.finish();
   }
 }
 
-/** What a picture of a protocol broken on purpose has all around it, as the page has. */
+/** The hazard stripes that frame the image of a run with an injected bug, as on the page. */
 const STRIPES =
   '<pattern id="broken" width="16" height="16" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">' +
   '<rect width="16" height="16" fill="#14191e"/><rect width="8" height="16" fill="#f5c81e"/></pattern>';
@@ -135,7 +137,7 @@ const STRIPES =
 const striped = (width: number, height: number): string =>
   `${STRIPES}<rect width="${width}" height="${height}" fill="none" stroke="url(#broken)" stroke-width="16"/>`;
 
-/** A system on screen; `broken`: what is said of its mistakes, or null. */
+/** A system to include in the image. `broken` describes its injected bugs, or is null. */
 export interface Pictured {
   readonly state: State;
   readonly broken: string | null;
@@ -147,26 +149,29 @@ interface DrawnMap {
   readonly markup: string;
 }
 
-/** Labels of messages come in the page's `font`: in the picture they are written as everything else is. */
-async function mapOf(stage: HTMLElement, font: string): Promise<DrawnMap> {
-  const canvas = stage.querySelector<HTMLCanvasElement>('canvas.map-layer');
-  const [lower, upper] = stage.querySelectorAll<SVGSVGElement>('svg.map-layer');
+/**
+ * Captures one map as SVG. The page's `font` is stripped from message labels, so that they inherit the image's
+ * font.
+ */
+async function mapOf(mapElement: HTMLElement, font: string): Promise<DrawnMap> {
+  const canvas = mapElement.querySelector<HTMLCanvasElement>('canvas.map-layer');
+  const [lower, upper] = mapElement.querySelectorAll<SVGSVGElement>('svg.map-layer');
   if (!canvas || !lower || !upper) throw new Error('no map');
-  settleMotion(stage);
+  settleMotion(mapElement);
   const messages = await messagesOn(canvas);
   const labelled = messages.replaceAll(` font-family="${escaped(font)}"`, '');
   const { width, height } = lower.viewBox.baseVal;
-  const sea = getComputedStyle(stage).backgroundColor;
+  const sea = getComputedStyle(mapElement).backgroundColor;
   const markup =
     `<rect width="${width}" height="${height}" fill="${sea}"/>` +
-    `${stillOf(lower)}${labelled}${stillOf(upper, TO_THE_CARDS)}`;
+    `${svgSnapshot(lower)}${labelled}${svgSnapshot(upper, TETHER_SELECTOR)}`;
   return { width, height, markup };
 }
 
-/** Between two systems, in pixels. */
-const APART = 12;
+/** Gap between two systems, in pixels. */
+const GAP = 12;
 
-/** Maps beside each other at one height, each with its own words above and below it. */
+/** Lays out the maps side by side, top-aligned, each with its text above and below. */
 function besideEachOther(
   words: Messages,
   systems: readonly Pictured[],
@@ -185,27 +190,27 @@ function besideEachOther(
   const columns = maps.map(({ width, height, markup }, i) => {
     const map = `<svg y="${mapTop}" width="${width}" height="${height}">${markup}</svg>`;
     const column = `<g transform="translate(${x} 0)">${heads[i]!.markup}${map}${feet[i]!.markup}</g>`;
-    x += width + APART;
+    x += width + GAP;
     return column;
   });
   return { markup: columns.join(''), bottom: Math.max(...feet.map(({ bottom }) => bottom)) };
 }
 
-/** The page's maps, one for each system, as the text of an SVG file; rejects when one is not there. */
+/** Renders the maps of all systems as an SVG document. Rejects if a map is not mounted. */
 export async function svgPicture(words: Messages, systems: readonly Pictured[]): Promise<string> {
-  const stages = [...document.querySelectorAll<HTMLElement>('.map-stage')];
-  const probe = stages[0]?.querySelector<HTMLElement>('.map-probe');
-  if (!probe || stages.length < systems.length) throw new Error('no map');
+  const mapElements = [...document.querySelectorAll<HTMLElement>('.map-stage')];
+  const probe = mapElements[0]?.querySelector<HTMLElement>('.map-probe');
+  if (!probe || mapElements.length < systems.length) throw new Error('no map');
   const { page, ink, font } = readPalette(probe);
-  const maps = await Promise.all(systems.map((_, i) => mapOf(stages[i]!, font)));
-  const width = maps.reduce((sum, map) => sum + map.width + APART, -APART);
+  const maps = await Promise.all(systems.map((_, i) => mapOf(mapElements[i]!, font)));
+  const width = maps.reduce((sum, map) => sum + map.width + GAP, -GAP);
   const { state } = systems[0]!;
   const title = state.title ?? captionOf(words, state);
   const shared = systems.length > 1 && state.title !== null;
   const lead = shared ? block([{ text: title, size: 22, weight: 700 }], 0, width) : null;
   const { markup, bottom } = besideEachOther(words, systems, maps, lead?.bottom ?? 0);
-  const fonts = await carriedFonts(font);
-  const families = escaped(fonts === '' ? font : `${CARRIED}, ${font}`);
+  const fonts = await embeddedFontsStyle(font);
+  const families = escaped(fonts === '' ? font : `${EMBEDDED_FONT_FAMILY}, ${font}`);
   const isBroken = systems.some(({ broken }) => broken !== null);
   return (
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${bottom}"` +
@@ -216,16 +221,16 @@ export async function svgPicture(words: Messages, systems: readonly Pictured[]):
   );
 }
 
-/** Frames that a font inside a picture may take to be read. */
+/** Maximum number of frames to wait for the image's embedded font to load. */
 const FONT_FRAMES = 120;
 
-/** Whether the first sentence can be seen: what is drawn in a font that is not there yet cannot. */
-function isWritten(context: CanvasRenderingContext2D, scale: number): boolean {
+/** True if the first line of text has been drawn. Text is invisible until its font has loaded. */
+function isTextDrawn(context: CanvasRenderingContext2D, scale: number): boolean {
   const { data } = context.getImageData(0, 0, 200 * scale, 40 * scale);
   return data.some((value, i) => value !== data[i % 4]);
 }
 
-/** The same in pixels, for programs that take no SVG. */
+/** Rasterises the SVG to PNG, for programs that do not accept SVG. */
 export async function pngPicture(svg: string): Promise<Blob> {
   const image = new Image();
   image.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(svg)}`;
@@ -238,7 +243,7 @@ export async function pngPicture(svg: string): Promise<Blob> {
   if (!context) throw new Error('no canvas');
   for (let frame = 0; frame < FONT_FRAMES; frame++) {
     context.drawImage(image, 0, 0, canvas.width, canvas.height);
-    if (isWritten(context, scale)) break;
+    if (isTextDrawn(context, scale)) break;
     await nextFrame();
   }
   return new Promise((resolve, reject) => {

@@ -1,45 +1,45 @@
-/** The feed: what happened up to the moment on screen, newest first, told in sentences. */
+/** The event log: events up to the playhead as sentences, newest first. */
 import { memo, useMemo, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
-import type { ChronicleLine } from '../../../engine/index.ts';
+import type { LogEvent } from '../../../engine/index.ts';
 import type { Feed } from '../../../store/state/state.ts';
-import { count, fineMoment } from '../../../words/format.ts';
-import type { InsideView } from '../inside.tsx';
-import { useActions, useApp, useWords } from '../../base/context.ts';
+import { count, fineMoment } from '../../../i18n/format.ts';
+import type { InternalsPanelProps } from '../internals-panel.tsx';
+import { useActions, useApp, useMessages } from '../../base/context.ts';
 import { linkTerms } from '../../base/terms.tsx';
-import { AboutSight } from '../sight-told.tsx';
+import { FocusNote } from '../focus-notes.tsx';
 import { KindIcon } from './kind-icon.tsx';
-import { inSight } from '../../told/in-sight.ts';
-import { FEED_KINDS, concerns, kindOf, repeatsOf } from '../../told/kinds.ts';
-import type { FeedKind } from '../../told/kinds.ts';
-import type { Tongue } from '../../told/parts.ts';
-import { placesOf } from '../../told/places.ts';
-import { sentenceOf } from '../../told/sentence.ts';
+import { logFocusFilter } from '../../text/focus-filter.ts';
+import { FEED_KINDS, concerns, feedKindOf, repeatsOf } from '../../text/kinds.ts';
+import type { FeedKind } from '../../text/kinds.ts';
+import type { TextContext } from '../../text/parts.ts';
+import { placesOf } from '../../text/places.ts';
+import { sentenceOf } from '../../text/sentence.ts';
 import './feed.css';
 
 const EMPTY: Feed = { from: 0, lines: [] };
 
-export function FeedView({ inside }: InsideView) {
-  const words = useWords();
+export function FeedView({ inside }: InternalsPanelProps) {
+  const words = useMessages();
   const [scenario, feed, playing] = useApp(
     useShallow((state) => [state.scenario, state.feed ?? EMPTY, state.playing]),
   );
   const places = useMemo(() => placesOf(words, scenario), [words, scenario]);
-  const tongue = useMemo(
-    (): Tongue => ({ words, inside, scenario, places }),
+  const context = useMemo(
+    (): TextContext => ({ words, inside, scenario, places }),
     [words, inside, scenario, places],
   );
   const [kinds, setKinds] = useState<ReadonlySet<FeedKind>>(new Set());
   const [host, setHost] = useState('');
-  // Lines must not move away under a pointer or a focus that is about to press one.
+  // A frozen copy of the log, shown on hover or focus so that lines do not move before a click.
   const [held, setHeld] = useState<Feed | null>(null);
   const shown = playing && held ? held : feed;
-  const about = useMemo(() => inSight(scenario), [scenario]);
+  const about = useMemo(() => logFocusFilter(scenario), [scenario]);
   const last = shown.lines.at(-1)?.serial ?? -1;
   const newer = feed.lines.filter((line) => line.serial > last).flatMap(about).length;
   const lines = shown.lines
     .flatMap(about)
-    .filter((line) => kinds.size === 0 || kinds.has(kindOf(line)))
+    .filter((line) => kinds.size === 0 || kinds.has(feedKindOf(line)))
     .filter((line) => host === '' || concerns(line, host, places, scenario))
     .toReversed();
   const hold = () => {
@@ -49,13 +49,13 @@ export function FeedView({ inside }: InsideView) {
   return (
     <>
       <p className="second feed-means">{linkTerms(inside.feed.means)}</p>
-      <AboutSight />
-      <Filters tongue={tongue} kinds={kinds} onKinds={setKinds} host={host} onHost={setHost} />
-      <OnScreen tongue={tongue} newer={newer} onRelease={release} />
+      <FocusNote />
+      <Filters tongue={context} kinds={kinds} onKinds={setKinds} host={host} onHost={setHost} />
+      <OnScreen tongue={context} newer={newer} onRelease={release} />
       {lines.length === 0 && (
         <p>{shown.lines.flatMap(about).length === 0 ? inside.feed.none : inside.feed.noneOf}</p>
       )}
-      {/* Nothing is pressed here: the lines are, and this only keeps them still meanwhile. */}
+      {/* The list itself is not interactive; these handlers only freeze it while a line is hovered or focused. */}
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions */}
       <ol
         className="feed-lines"
@@ -65,7 +65,7 @@ export function FeedView({ inside }: InsideView) {
         onBlur={release}
       >
         {lines.map((line) => (
-          <Line key={line.serial} line={line} tongue={tongue} onLook={release} />
+          <Line key={line.serial} line={line} tongue={context} onLook={release} />
         ))}
       </ol>
       {shown.from > 0 && (
@@ -76,14 +76,14 @@ export function FeedView({ inside }: InsideView) {
 }
 
 function Filters(props: {
-  readonly tongue: Tongue;
+  readonly tongue: TextContext;
   readonly kinds: ReadonlySet<FeedKind>;
   readonly onKinds: (kinds: ReadonlySet<FeedKind>) => void;
   readonly host: string;
   readonly onHost: (host: string) => void;
 }) {
-  const { kinds, tongue } = props;
-  const { feed } = tongue.inside;
+  const { kinds, tongue: context } = props;
+  const { feed } = context.inside;
   const toggle = (kind: FeedKind) => {
     const next = new Set(kinds);
     if (!next.delete(kind)) next.add(kind);
@@ -108,9 +108,9 @@ function Filters(props: {
         <span className="sr-only">{feed.place}</span>
         <select value={props.host} onChange={(event) => props.onHost(event.target.value)}>
           <option value="">{feed.everywhere}</option>
-          {tongue.scenario.hosts.map(({ id }) => (
+          {context.scenario.hosts.map(({ id }) => (
             <option key={id} value={id}>
-              {tongue.places.nameOf(id)}
+              {context.places.nameOf(id)}
             </option>
           ))}
         </select>
@@ -119,19 +119,19 @@ function Filters(props: {
   );
 }
 
-/** The moment on screen, the way back after a look, and what was held back meanwhile. */
+/** Shows the playhead's time, a link back after a seek, and the count of events held back while frozen. */
 function OnScreen({
-  tongue,
+  tongue: context,
   newer,
   onRelease,
 }: {
-  readonly tongue: Tongue;
+  readonly tongue: TextContext;
   readonly newer: number;
   readonly onRelease: () => void;
 }) {
   const actions = useActions();
   const [playhead, cameFrom] = useApp(useShallow((state) => [state.playhead, state.cameFrom]));
-  const { feed } = tongue.inside;
+  const { feed } = context.inside;
   return (
     <div className="feed-now">
       <span>
@@ -151,19 +151,19 @@ function OnScreen({
   );
 }
 
-/** Lines that did not change are the same objects, so only news is told again. */
+/** Memoised: unchanged events keep their identity, so only new lines are rendered. */
 const Line = memo(function FeedLine({
   line,
-  tongue,
+  tongue: context,
   onLook,
 }: {
-  readonly line: ChronicleLine;
-  readonly tongue: Tongue;
+  readonly line: LogEvent;
+  readonly tongue: TextContext;
   readonly onLook: () => void;
 }) {
   const actions = useActions();
-  const { feed } = tongue.inside;
-  const kind = kindOf(line);
+  const { feed } = context.inside;
+  const kind = feedKindOf(line);
   const repeats = repeatsOf(line);
   return (
     <li className={`feed-line feed-${kind} feed-is-${line.happening.kind}`}>
@@ -177,7 +177,7 @@ const Line = memo(function FeedLine({
         <span className="feed-time">{fineMoment(line.first)}</span>
         <KindIcon kind={kind} />
         <span className="feed-says">
-          {sentenceOf(tongue, line)}
+          {sentenceOf(context, line)}
           {repeats > 1 && (
             <small>
               {' '}

@@ -1,6 +1,6 @@
-/** The shelves' shapes: those of the map's messages, so that a vote is a diamond here as there. */
+/** Icons for the event categories. They match the map's message shapes, such as a diamond for a vote. */
 import type { ReactNode } from 'react';
-import type { FeedKind } from '../../told/kinds.ts';
+import type { FeedKind } from '../../text/kinds.ts';
 
 const line = {
   fill: 'none',

@@ -1,6 +1,6 @@
-import { inside } from '../inside.tsx';
-import type { Panels } from '../record.ts';
+import { internalsPanel } from '../internals-panel.tsx';
+import type { PanelSources } from '../panel-types.ts';
 
-const happened = inside(async () => (await import('./happened-panel.tsx')).HappenedPanel);
+const happened = internalsPanel(async () => (await import('./events-panel.tsx')).EventsPanel);
 
-export const panels: Panels = { feed: happened, 'space-time': happened };
+export const panels: PanelSources = { feed: happened, 'space-time': happened };

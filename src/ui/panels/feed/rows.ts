@@ -1,4 +1,4 @@
-import type { Rows } from '../record.ts';
+import type { PanelMenuRows } from '../panel-types.ts';
 
 export const rows = {
   feed: {
@@ -19,4 +19,4 @@ export const rows = {
       },
     },
   },
-} satisfies Rows;
+} satisfies PanelMenuRows;

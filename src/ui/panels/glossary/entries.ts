@@ -1,7 +1,7 @@
-/** What is the same in every language: each term's name, its source, and the run that shows it. */
+/** Language-independent glossary data: each term's name, source and example run. */
 import type { Intervention } from '../../../engine/index.ts';
-import { mumbai, pay, read, seconds } from '../../../store/run/small-runs.ts';
-import type { Term } from '../../../words/glossary/terms.ts';
+import { mumbaiRun, pay, read, secondsToMicros } from '../../../store/run/small-runs.ts';
+import type { Term } from '../../../i18n/glossary/terms.ts';
 import type { Example } from './examples.ts';
 
 type Source = readonly [authors: string, title: string, year: number];
@@ -38,18 +38,22 @@ const BY = {
 const ISLAND = ['mahim-causeway', 'dadar-sion-rail', 'harbour'];
 const cut = (at: number, fibres = ISLAND): Intervention => ({
   kind: 'cut',
-  at: seconds(at),
+  at: secondsToMicros(at),
   fibres,
 });
-const heal = (at: number): Intervention => ({ kind: 'heal', at: seconds(at), fibres: ISLAND });
-const crash: Intervention = { kind: 'crash', at: seconds(2), host: 'bkc' };
-const toAp: Intervention = { kind: 'switch', at: seconds(4), service: 'main', mode: 'ap' };
+const heal = (at: number): Intervention => ({
+  kind: 'heal',
+  at: secondsToMicros(at),
+  fibres: ISLAND,
+});
+const crash: Intervention = { kind: 'crash', at: secondsToMicros(2), host: 'bkc' };
+const toAp: Intervention = { kind: 'switch', at: secondsToMicros(4), service: 'main', mode: 'ap' };
 
 const TRAFFIC = { 'crowd.size': 12 };
 const ALL_FIVE = { ...TRAFFIC, 'services.main.read': 5, 'services.main.write': 5 };
 const NO_HINTS = { 'services.main.dynamo.hintedHandoff': false };
 const NO_ROUNDS = { 'services.main.dynamo.antiEntropyInterval': 0 };
-/** With CheckQuorum the old leader would step down before anybody saw two. */
+/** CheckQuorum is off, or the old leader would step down before two leaders were visible. */
 const BUG = {
   'services.main.raft.bug': 'majority-of-reachable',
   'services.main.raft.checkQuorum': false,
@@ -58,11 +62,11 @@ const BUG = {
 const BOTH_PAY = [cut(1.5), pay(3, 'asha', 400), pay(3.2, 'ravi', 300)];
 const STALE = [cut(1.5), pay(3, 'asha', 400), read(3.2, 'ravi')];
 const MISSED = [cut(1.5), pay(3, 'asha', 400), heal(4)];
-const BUSY = mumbai('cp', [cut(4)], TRAFFIC);
-/** Leaves the leader with Andheri alone. */
+const BUSY = mumbaiRun('cp', [cut(4)], TRAFFIC);
+/** Links that, when cut, leave the leader connected only to Andheri. */
 const AROUND_LEADER = ['mahim-causeway', 'dadar-sion-rail', 'sion-panvel-bridge', 'airoli'];
-const TWO_LEADERS = mumbai('cp', [cut(1.5, AROUND_LEADER), ...BOTH_PAY.slice(1)], BUG);
-const AFTER = seconds(4);
+const TWO_LEADERS = mumbaiRun('cp', [cut(1.5, AROUND_LEADER), ...BOTH_PAY.slice(1)], BUG);
+const AFTER = secondsToMicros(4);
 
 // prettier-ignore
 export const ENTRIES: Readonly<Record<Term, Entry>> = {
@@ -70,31 +74,31 @@ export const ENTRIES: Readonly<Record<Term, Entry>> = {
   consistency: ['Consistency, linearizable', BY.herlihy, { run: BUSY }],
   availability: ['Availability', BY.gilbert, { run: BUSY }],
   partitionTolerance: ['Partition tolerance', BY.gilbert, { run: BUSY, panel: 'cap' }],
-  partition: ['Network partition', BY.bailis, { run: mumbai('cp', [cut(1.5)]) }],
-  cp: ['CP', BY.critique, { run: mumbai('cp', BOTH_PAY) }],
-  ap: ['AP', BY.critique, { run: mumbai('ap', BOTH_PAY) }],
-  ca: ['“CA”', BY.brewer, { run: mumbai('tunable', [cut(4)], ALL_FIVE) }],
+  partition: ['Network partition', BY.bailis, { run: mumbaiRun('cp', [cut(1.5)]) }],
+  cp: ['CP', BY.critique, { run: mumbaiRun('cp', BOTH_PAY) }],
+  ap: ['AP', BY.critique, { run: mumbaiRun('ap', BOTH_PAY) }],
+  ca: ['“CA”', BY.brewer, { run: mumbaiRun('tunable', [cut(4)], ALL_FIVE) }],
   pacelc: ['PACELC', BY.abadi, { lesson: 'sunny', step: 0 }],
   replica: ['Replica', BY.kleppmann, { lesson: 'refuse', step: 0 }],
-  mode: ['Mode', BY.brewer, { run: mumbai('cp', [cut(1.5), pay(3, 'asha', 400), toAp, pay(5, 'asha', 400)]) }],
-  violation: ['Violation', BY.herlihy, { run: mumbai('ap', BOTH_PAY), from: AFTER, panel: 'why' }],
-  staleRead: ['Stale read', BY.pbs, { run: mumbai('ap', STALE) }],
-  latency: ['Latency, p50, p99', BY.dean, { run: mumbai('cp', [], TRAFFIC) }],
-  models: ['Consistency models', BY.viotti, { run: mumbai('ap', STALE), from: AFTER, panel: 'ladder' }],
-  eventual: ['Eventual consistency', BY.vogels, { run: mumbai('ap', MISSED) }],
+  mode: ['Mode', BY.brewer, { run: mumbaiRun('cp', [cut(1.5), pay(3, 'asha', 400), toAp, pay(5, 'asha', 400)]) }],
+  violation: ['Violation', BY.herlihy, { run: mumbaiRun('ap', BOTH_PAY), from: AFTER, panel: 'why' }],
+  staleRead: ['Stale read', BY.pbs, { run: mumbaiRun('ap', STALE) }],
+  latency: ['Latency, p50, p99', BY.dean, { run: mumbaiRun('cp', [], TRAFFIC) }],
+  models: ['Consistency models', BY.viotti, { run: mumbaiRun('ap', STALE), from: AFTER, panel: 'ladder' }],
+  eventual: ['Eventual consistency', BY.vogels, { run: mumbaiRun('ap', MISSED) }],
   tunable: ['Tunable consistency; N, R, W', BY.dynamo, { lesson: 'quorum', step: 0 }],
   quorum: ['Quorum', BY.gifford, { lesson: 'lock', step: 2 }],
-  lww: ['Last write wins (LWW)', BY.johnson, { run: mumbai('ap', [...BOTH_PAY, heal(4)]) }],
+  lww: ['Last write wins (LWW)', BY.johnson, { run: mumbaiRun('ap', [...BOTH_PAY, heal(4)]) }],
   crdt: ['CRDT', BY.shapiro, { system: 'merging', try: 'together' }],
-  hintedHandoff: ['Hinted handoff', BY.dynamo, { run: mumbai('ap', MISSED, NO_ROUNDS), panel: 'feed' }],
+  hintedHandoff: ['Hinted handoff', BY.dynamo, { run: mumbaiRun('ap', MISSED, NO_ROUNDS), panel: 'feed' }],
   readRepair: ['Read repair', BY.dynamo, {
-    run: mumbai('tunable', [cut(1.5), pay(3, 'ravi', 300), heal(4), read(6, 'asha')], { ...NO_HINTS, ...NO_ROUNDS }),
+    run: mumbaiRun('tunable', [cut(1.5), pay(3, 'ravi', 300), heal(4), read(6, 'asha')], { ...NO_HINTS, ...NO_ROUNDS }),
     panel: 'feed',
   }],
-  antiEntropy: ['Anti-entropy', BY.demers, { run: mumbai('ap', MISSED, NO_HINTS), panel: 'feed' }],
-  leader: ['Leader', BY.raft, { run: mumbai('cp', [crash]) }],
-  term: ['Term', BY.raft, { run: mumbai('cp', [crash]), panel: 'feed' }],
-  log: ['Log', BY.raft, { run: mumbai('cp', [pay(2, 'asha', 100), pay(3, 'ravi', 300)]), panel: 'inspector' }],
+  antiEntropy: ['Anti-entropy', BY.demers, { run: mumbaiRun('ap', MISSED, NO_HINTS), panel: 'feed' }],
+  leader: ['Leader', BY.raft, { run: mumbaiRun('cp', [crash]) }],
+  term: ['Term', BY.raft, { run: mumbaiRun('cp', [crash]), panel: 'feed' }],
+  log: ['Log', BY.raft, { run: mumbaiRun('cp', [pay(2, 'asha', 100), pay(3, 'ravi', 300)]), panel: 'inspector' }],
   splitBrain: ['Split brain', BY.kleppmann, { run: TWO_LEADERS }],
   twoPhase: ['Two-phase commit (2PC)', BY.gray, { system: 'upi', try: 'two-phase' }],
   saga: ['Saga', BY.sagas, { system: 'upi', try: 'returned' }],
@@ -103,9 +107,9 @@ export const ENTRIES: Readonly<Record<Term, Entry>> = {
   rpo: ['RPO', BY.nist],
   rto: ['RTO', BY.nist],
   branch: ['Branch', BY.hybinette, {
-    run: mumbai('cp', [pay(3, 'asha', 400)]),
+    run: mumbaiRun('cp', [pay(3, 'asha', 400)]),
     from: AFTER,
-    branches: [{ name: null, run: mumbai('cp', [cut(1.5), pay(3, 'asha', 400)]), leftAt: AFTER, shownUntil: AFTER }],
+    branches: [{ name: null, run: mumbaiRun('cp', [cut(1.5), pay(3, 'asha', 400)]), leftAt: AFTER, shownUntil: AFTER }],
     panel: 'time',
   }],
   bug: ['Injected bug', BY.demillo, { run: TWO_LEADERS, panel: 'mistakes' }],

@@ -1,6 +1,6 @@
-/** The body of an entry, in the panel and in the dialog that a term opens. */
-import type { Term } from '../../../words/glossary/terms.ts';
-import type { GlossaryMessages } from '../../../words/load-glossary.ts';
+/** The body of a glossary entry, used in the glossary panel and in the term dialog. */
+import type { Term } from '../../../i18n/glossary/terms.ts';
+import type { GlossaryMessages } from '../../../i18n/load-glossary.ts';
 import { useShell } from '../../base/context.ts';
 import { linkTerms } from '../../base/terms.tsx';
 import { ENTRIES } from './entries.ts';
@@ -12,27 +12,27 @@ export interface EntryProps {
   readonly term: Term;
 }
 
-/** Being the term's first occurrence, it keeps the entry from linking to itself. */
-export function Name({ says, term }: EntryProps) {
+/** The entry's heading. `data-term` makes it the term's first occurrence, so the entry does not link to itself. */
+export function Name({ says: text, term }: EntryProps) {
   return (
     <>
       <dfn lang="en" data-term={term}>
         {ENTRIES[term][0]}
       </dfn>{' '}
-      <small>{says.entries[term][0]}</small>
+      <small>{text.entries[term][0]}</small>
     </>
   );
 }
 
-export function Entry({ says, term }: EntryProps) {
+export function GlossaryEntry({ says: text, term }: EntryProps) {
   const shell = useShell();
   const [name, [authors, title, year], example] = ENTRIES[term];
-  const [, definition, watch] = says.entries[term];
+  const [, definition, watch] = text.entries[term];
   return (
     <div className="glossary-entry">
       <p>{linkTerms(definition)}</p>
       <p className="second">
-        {says.source}{' '}
+        {text.source}{' '}
         <span lang="en">
           {authors}, <cite>{title}</cite>, {year}
         </span>
@@ -40,18 +40,18 @@ export function Entry({ says, term }: EntryProps) {
       {example && watch !== undefined && (
         <p className="glossary-example">
           <span>
-            <b>{says.watch}</b> {watch}
+            <b>{text.watch}</b> {watch}
           </span>
           <button
             type="button"
             className="button"
-            aria-label={`${says.show}: ${name}`}
+            aria-label={`${text.show}: ${name}`}
             onClick={() => {
               openExample(shell, example, watch);
               shell.screen.setState({ term: null });
             }}
           >
-            {says.show}
+            {text.show}
           </button>
         </p>
       )}

@@ -1,4 +1,4 @@
-/** The kinds of run that show a term, and how each is opened. */
+/** The kinds of example for a glossary term, and how each is opened. */
 import { builtInSystem } from '../../../engine/internal.ts';
 import { playerOf } from '../../../store/lesson/player.ts';
 import { builtInLesson } from '../../../store/lesson/talks.ts';
@@ -12,7 +12,7 @@ export type Example =
   | { readonly system: string; readonly try: string }
   | SmallRun;
 
-/** `watch`: told over the map; a lesson and a system have captions of their own. */
+/** Opens an example. `watch` is shown over the map for a small run; lessons and systems have their own captions. */
 export function openExample(shell: ShellContext, example: Example, watch: string): void {
   const { app } = shell;
   if ('lesson' in example) {
@@ -20,7 +20,7 @@ export function openExample(shell: ShellContext, example: Example, watch: string
   } else if ('system' in example) {
     const one = builtInSystem(example.system)!.tries!.find(({ id }) => id === example.try)!;
     app.actions.openStage(example.system);
-    // A try starts from the system's own run, once the worker has it on screen.
+    // Start the demo only once the worker has loaded the system's run.
     const stop = app.store.subscribe(({ run, scenario, replaying }) => {
       const isWanted = run.scenario === example.system;
       if (isWanted && (scenario.name !== example.system || replaying !== null)) return;

@@ -1,17 +1,17 @@
-/** All entries as folds, under a filter. `?glossary=quorum` unfolds that one. */
+/** All glossary entries, collapsible and filterable. `?glossary=quorum` expands that entry. */
 import { useEffect, useRef, useState } from 'react';
 import { PAGES } from '../../../store/state/destinations.ts';
-import { TERMS, findTerms } from '../../../words/glossary/terms.ts';
-import type { Term } from '../../../words/glossary/terms.ts';
-import { loadGlossary } from '../../../words/load-glossary.ts';
-import type { GlossaryMessages } from '../../../words/load-glossary.ts';
-import { useWords } from '../../base/context.ts';
-import { usePanelPart } from '../../base/late.ts';
+import { GLOSSARY_TERMS, findTerms } from '../../../i18n/glossary/terms.ts';
+import type { Term } from '../../../i18n/glossary/terms.ts';
+import { loadGlossary } from '../../../i18n/load-glossary.ts';
+import type { GlossaryMessages } from '../../../i18n/load-glossary.ts';
+import { useMessages } from '../../base/context.ts';
+import { usePanelChunk } from '../../base/lazy.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { ENTRIES } from './entries.ts';
-import { Entry, Name } from './entry.tsx';
+import { GlossaryEntry, Name } from './entry.tsx';
 
-/** Without case, hyphens and the nukta, which many keyboards lack. */
+/** Normalises text for search: ignores case, hyphens and the nukta, which many keyboards lack. */
 const plain = (text: string): string =>
   text
     .normalize('NFD')
@@ -20,23 +20,25 @@ const plain = (text: string): string =>
     .trim()
     .toLowerCase();
 
-/** Entries of that name; else those with it in their gloss or definition. */
-function matching(says: GlossaryMessages, filter: string): readonly Term[] {
+/** The entries whose name matches the filter or, if none, those whose gloss or definition does. */
+function matching(messages: GlossaryMessages, filter: string): readonly Term[] {
   const has = (text = ''): boolean => plain(text).includes(plain(filter));
   const spelled = new Set(findTerms(filter).map(({ term }) => term));
-  const named = TERMS.filter(
-    (term) => spelled.has(term) || has(ENTRIES[term][0]) || has(says.synonyms[term]),
+  const named = GLOSSARY_TERMS.filter(
+    (term) => spelled.has(term) || has(ENTRIES[term][0]) || has(messages.synonyms[term]),
   );
-  return named.length > 0 ? named : TERMS.filter((term) => says.entries[term].some(has));
+  return named.length > 0
+    ? named
+    : GLOSSARY_TERMS.filter((term) => messages.entries[term].some(has));
 }
 
 export function GlossaryPanel() {
-  const says = usePanelPart(loadGlossary);
-  return says && <Glossary says={says} />;
+  const messages = usePanelChunk(loadGlossary);
+  return messages && <Glossary says={messages} />;
 }
 
-function Glossary({ says }: { readonly says: GlossaryMessages }) {
-  const { navigation } = useWords();
+function Glossary({ says: messages }: { readonly says: GlossaryMessages }) {
+  const { navigation } = useMessages();
   const [filter, setFilter] = useState('');
   const [addressed] = useState(() => new URLSearchParams(location.search).get(PAGES.glossary));
   const start = useRef<HTMLElement>(null);
@@ -44,11 +46,11 @@ function Glossary({ says }: { readonly says: GlossaryMessages }) {
     start.current?.focus();
     start.current?.scrollIntoView();
   }, []);
-  const terms = matching(says, filter);
+  const terms = matching(messages, filter);
   return (
     <Panel title={navigation.glossary}>
       <label className="field glossary-filter">
-        {says.filter}
+        {messages.filter}
         <input
           type="search"
           value={filter}
@@ -56,7 +58,9 @@ function Glossary({ says }: { readonly says: GlossaryMessages }) {
           onChange={({ target }) => setFilter(target.value)}
         />
       </label>
-      <output className="second">{says.found({ n: terms.length, of: TERMS.length })}</output>
+      <output className="second">
+        {messages.found({ n: terms.length, of: GLOSSARY_TERMS.length })}
+      </output>
       {terms.map((term) => (
         <details
           key={term}
@@ -64,9 +68,9 @@ function Glossary({ says }: { readonly says: GlossaryMessages }) {
           open={term === addressed || terms.length === 1}
         >
           <summary ref={term === addressed ? start : null}>
-            <Name says={says} term={term} />
+            <Name says={messages} term={term} />
           </summary>
-          <Entry says={says} term={term} />
+          <GlossaryEntry says={messages} term={term} />
         </details>
       ))}
     </Panel>

@@ -1,5 +1,5 @@
-import type { Panels } from '../record.ts';
+import type { PanelSources } from '../panel-types.ts';
 
-export const panels: Panels = {
+export const panels: PanelSources = {
   glossary: { fetch: async () => (await import('./glossary-panel.tsx')).GlossaryPanel },
 };

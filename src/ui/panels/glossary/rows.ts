@@ -1,4 +1,4 @@
-import type { Rows } from '../record.ts';
+import type { PanelMenuRows } from '../panel-types.ts';
 
 export const rows = {
   glossary: {
@@ -8,4 +8,4 @@ export const rows = {
       hi: { title: 'शब्दावली', means: 'तकनीकी शब्दों का मतलब, रन के साथ' },
     },
   },
-} satisfies Rows;
+} satisfies PanelMenuRows;

@@ -1,19 +1,19 @@
-/** The entry that a term opens. It lies over the page and any panel, which stay as they are; time holds. */
+/** The dialog for a clicked term. It opens over the page and any panel, and holds simulated time. */
 import { useEffect, useRef } from 'react';
-import { loadGlossary } from '../../../words/load-glossary.ts';
-import type { WordsLanguage } from '../../../words/load.ts';
-import { enter, leave } from '../../base/back.ts';
+import { loadGlossary } from '../../../i18n/load-glossary.ts';
+import type { Language } from '../../../i18n/load.ts';
+import { enterOverlay, leaveOverlay } from '../../base/back.ts';
 import { useShell } from '../../base/context.ts';
 import { ToolIcon } from '../../base/icons/icons.tsx';
-import { Entry, Name } from './entry.tsx';
+import { GlossaryEntry, Name } from './entry.tsx';
 import type { EntryProps } from './entry.tsx';
 
-export const withWords = async (language: WordsLanguage) => ({
+export const loadTermDialog = async (language: Language) => ({
   TermDialog,
   says: await loadGlossary(language),
 });
 
-function TermDialog({ says, term }: EntryProps) {
+function TermDialog({ says: text, term }: EntryProps) {
   const { app, screen, words } = useShell();
   const dialog = useRef<HTMLDialogElement>(null);
   const heading = `term-${term}`;
@@ -21,7 +21,7 @@ function TermDialog({ says, term }: EntryProps) {
   useEffect(() => {
     const opener = document.activeElement;
     const dismiss = (): void => screen.setState({ term: null });
-    // No key reaches the page's shortcuts, a lesson or the panel below.
+    // Stop all keys from reaching the page's shortcuts, a lesson or the panel underneath.
     const onKeyDown = (event: KeyboardEvent): void => {
       event.stopPropagation();
       if (event.key !== 'Escape') return;
@@ -30,16 +30,16 @@ function TermDialog({ says, term }: EntryProps) {
     };
     if (!dialog.current?.open) dialog.current?.showModal();
     app.actions.holdFor(true);
-    enter('term', { close: dismiss });
+    enterOverlay('term', { close: dismiss });
     addEventListener('keydown', onKeyDown, true);
     return () => {
       removeEventListener('keydown', onKeyDown, true);
-      leave('term');
+      leaveOverlay('term');
       app.actions.holdFor(false);
       if (opener instanceof HTMLElement) opener.focus({ preventScroll: true });
     };
   }, [app, screen]);
-  // A term in the definition replaces the entry, and takes the focused link with it.
+  // Following a term inside the entry removes the focused link, so focus the new heading.
   useEffect(() => document.getElementById(heading)?.focus(), [heading]);
   return (
     // A click on the backdrop lands on the dialog itself.
@@ -54,13 +54,13 @@ function TermDialog({ says, term }: EntryProps) {
       <div key={term}>
         <header role="none">
           <h2 id={heading} tabIndex={-1}>
-            <Name says={says} term={term} />
+            <Name says={text} term={term} />
           </h2>
           <button type="button" className="tool" aria-label={words.buttons.close} onClick={close}>
             <ToolIcon kind="close" />
           </button>
         </header>
-        <Entry says={says} term={term} />
+        <GlossaryEntry says={text} term={term} />
         <button
           type="button"
           className="link"
@@ -69,7 +69,7 @@ function TermDialog({ says, term }: EntryProps) {
             close();
           }}
         >
-          {says.all}
+          {text.all}
         </button>
       </div>
     </dialog>

@@ -3,12 +3,12 @@ import { useMemo } from 'react';
 import { isMet } from '../../../engine/internal.ts';
 import type { SystemRecord } from '../../../engine/internal.ts';
 import { gridRun } from '../../../store/run/grid-runs.ts';
-import { moment } from '../../../words/format.ts';
-import { loadGrid } from '../../../words/load-grid.ts';
-import type { GridMessages } from '../../../words/load-grid.ts';
+import { moment } from '../../../i18n/format.ts';
+import { loadGrid } from '../../../i18n/load-grid.ts';
+import type { GridMessages } from '../../../i18n/load-grid.ts';
 import { useApp, useShell } from '../../base/context.ts';
 import { textOf } from '../../base/controls.ts';
-import { usePanelPart } from '../../base/late.ts';
+import { usePanelChunk } from '../../base/lazy.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { formatReading } from '../../base/system.ts';
 import { useSampling } from '../../base/use-sampling.ts';
@@ -16,7 +16,7 @@ import { Grid, GridProgress } from './grid.tsx';
 import type { Cell } from './grid.tsx';
 
 export function GridPanel() {
-  const says = usePanelPart(loadGrid);
+  const says = usePanelChunk(loadGrid);
   const record = useShell().system?.record;
   return (
     says && (

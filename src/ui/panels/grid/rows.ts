@@ -1,4 +1,4 @@
-import type { Rows } from '../record.ts';
+import type { PanelMenuRows } from '../panel-types.ts';
 
 export const rows = {
   grid: {
@@ -8,4 +8,4 @@ export const rows = {
       hi: { title: 'सबकी तुलना' },
     },
   },
-} satisfies Rows;
+} satisfies PanelMenuRows;

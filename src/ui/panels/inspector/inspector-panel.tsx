@@ -1,25 +1,25 @@
-/** The inspector: what one copy has in memory and on disk, and how it stands beside the others. */
+/** The replica inspector: one replica's memory and disk state, compared with the other replicas. */
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { InspectedReplica } from '../../../store/state/state.ts';
-import type { Tongue } from '../../told/parts.ts';
-import { placesOf } from '../../told/places.ts';
-import type { InsideView } from '../inside.tsx';
+import type { TextContext } from '../../text/parts.ts';
+import { placesOf } from '../../text/places.ts';
+import type { InternalsPanelProps } from '../internals-panel.tsx';
 import { Panel } from '../../base/panel/panel.tsx';
-import { useActions, useApp, useWords } from '../../base/context.ts';
-import { ON_SCREEN } from '../../protocols/index.ts';
-import type { Seen } from '../../protocols/seen.ts';
+import { useActions, useApp, useMessages } from '../../base/context.ts';
+import { PROTOCOL_UI } from '../../protocols/index.ts';
+import type { InspectorContext } from '../../protocols/inspector-context.ts';
 import '../../base/panel/inside.css';
 import './inspector.css';
 
-export function InspectorPanel({ inside }: InsideView) {
-  const words = useWords();
+export function InspectorPanel({ inside }: InternalsPanelProps) {
+  const words = useMessages();
   const [scenario, inspection, inspected] = useApp(
     useShallow((state) => [state.scenario, state.inside, state.inspected]),
   );
   const places = useMemo(() => placesOf(words, scenario), [words, scenario]);
-  const tongue = useMemo(
-    (): Tongue => ({ words, inside, scenario, places }),
+  const context = useMemo(
+    (): TextContext => ({ words, inside, scenario, places }),
     [words, inside, scenario, places],
   );
   const replicas = inspection?.replicas ?? [];
@@ -34,11 +34,11 @@ export function InspectorPanel({ inside }: InsideView) {
       {inspection && (
         <p className="second inside-means">{inside.inspector.means({ at: inspection.time })}</p>
       )}
-      <Which tongue={tongue} replicas={replicas} self={self} />
+      <ReplicaPicker tongue={context} replicas={replicas} self={self} />
       {inspection && seen && (
         <Parts
           seen={{
-            tongue,
+            tongue: context,
             inspection,
             self,
             nameOf: (replica) => places.nameOf(replicas[replica]?.host ?? null),
@@ -50,20 +50,20 @@ export function InspectorPanel({ inside }: InsideView) {
   );
 }
 
-/** The copies in a row: one is looked into, the others are one press away. */
-function Which({
-  tongue,
+/** A row of buttons that selects the replica to inspect. */
+function ReplicaPicker({
+  tongue: context,
   replicas,
   self,
 }: {
-  readonly tongue: Tongue;
+  readonly tongue: TextContext;
   readonly replicas: readonly InspectedReplica[];
   readonly self: number;
 }) {
   const actions = useActions();
   return (
     <fieldset className="inside-which">
-      <legend className="sr-only">{tongue.inside.inspector.which}</legend>
+      <legend className="sr-only">{context.inside.inspector.which}</legend>
       {replicas.map(({ host }, index) => (
         <button
           key={host}
@@ -72,18 +72,24 @@ function Which({
           aria-pressed={index === self}
           onClick={() => actions.inspect(host)}
         >
-          {tongue.places.nameOf(host)}
+          {context.places.nameOf(host)}
         </button>
       ))}
     </fieldset>
   );
 }
 
-function Parts({ seen, replica }: { readonly seen: Seen; readonly replica: InspectedReplica }) {
+function Parts({
+  seen,
+  replica,
+}: {
+  readonly seen: InspectorContext;
+  readonly replica: InspectedReplica;
+}) {
   const { inside } = replica;
   const { inspector } = seen.tongue.inside;
   const running = seen.inspection.replicas.find((one) => one.inside)?.inside;
-  const OnScreen = running && ON_SCREEN[running.protocol];
+  const OnScreen = running && PROTOCOL_UI[running.protocol];
   return (
     <>
       {!inside && (

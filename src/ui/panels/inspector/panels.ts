@@ -1,6 +1,6 @@
-import { inside } from '../inside.tsx';
-import type { Panels } from '../record.ts';
+import { internalsPanel } from '../internals-panel.tsx';
+import type { PanelSources } from '../panel-types.ts';
 
-export const panels: Panels = {
-  inspector: inside(async () => (await import('./inspector-panel.tsx')).InspectorPanel),
+export const panels: PanelSources = {
+  inspector: internalsPanel(async () => (await import('./inspector-panel.tsx')).InspectorPanel),
 };

@@ -1,4 +1,4 @@
-import type { Rows } from '../record.ts';
+import type { PanelMenuRows } from '../panel-types.ts';
 
 export const rows = {
   inspector: {
@@ -21,4 +21,4 @@ export const rows = {
       hi: { title: 'Replica inspector', means: 'किसी replica का log, वर्ज़न और hints, जैसे अभी हैं' },
     },
   },
-} satisfies Rows;
+} satisfies PanelMenuRows;

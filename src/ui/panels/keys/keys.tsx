@@ -1,38 +1,38 @@
-/** The keys, and the switch for those who dictate or whose browser uses them. */
+/** Lists the keyboard shortcuts, with a switch to disable single keys for speech input or browser conflicts. */
 import type { Panel as PanelId } from '../../../store/state/state.ts';
-import { cutName } from '../../../words/names.ts';
-import { COMMANDS, PANEL_KEYS } from '../../base/commands.ts';
-import { useActions, useApp, useShell, useWords } from '../../base/context.ts';
+import { cutName } from '../../../i18n/names.ts';
+import { KEY_COMMANDS, PANEL_KEYS } from '../../base/commands.ts';
+import { useActions, useApp, useShell, useMessages } from '../../base/context.ts';
 import { ROWS } from '../panel-row.tsx';
 import { usePanelWords } from '../panel-words.tsx';
 import { Panel } from '../../base/panel/panel.tsx';
 
 export function KeysPanel() {
-  const words = useWords();
-  const says = usePanelWords();
+  const words = useMessages();
+  const messages = usePanelWords();
   const actions = useActions();
   const on = useApp((state) => state.singleKeys);
-  const { list, names, clicks } = says.keys;
+  const { list, names, clicks } = messages.keys;
   const { language } = useShell();
-  // The first nine have a key.
+  // The first nine named cuts have a digit shortcut.
   const cuts = useApp(({ scenario }) => scenario.cuts)
     .slice(0, 9)
     .map(({ id }) => cutName(words, id))
     .join(', ');
   const own = names as Readonly<Record<string, string>>;
-  const told = (panel: PanelId, key: string) => {
+  const panelRow = (panel: PanelId, key: string) => {
     const { title, key: does = title } = ROWS[panel]!.label[language];
     return [key.toUpperCase(), does] as const;
   };
-  const rows = COMMANDS.flatMap(({ says: what, shown }) => {
+  const rows = KEY_COMMANDS.flatMap(({ says: what, shown }) => {
     const does = list[what];
     const text = typeof does === 'string' ? does : cuts && does({ clauses: cuts });
     const row = text === '' ? [] : [[own[shown] ?? shown, text] as const];
-    // Panels follow the steps through time; this one closes the list.
+    // Panel shortcuts go after the time-stepping keys, except this panel's own, which goes at the end.
     const panels = PANEL_KEYS.filter(([, panel]) =>
       what === 'a' ? panel !== 'keys' : what === 'escape' && panel === 'keys',
     );
-    return [...panels.map(([key, panel]) => told(panel, key)), ...row];
+    return [...panels.map(([key, panel]) => panelRow(panel, key)), ...row];
   });
   const clicker: readonly (readonly [string, string])[] = [
     ['PageDown', clicks.next],
@@ -42,17 +42,17 @@ export function KeysPanel() {
     [names.escape, clicks.leave],
   ];
   return (
-    <Panel title={says.keys.title}>
+    <Panel title={messages.keys.title}>
       <label className="choice">
         <input
           type="checkbox"
           checked={on}
           onChange={(event) => actions.setSingleKeys(event.target.checked)}
         />
-        {says.keys.on}
+        {messages.keys.on}
       </label>
       <KeyList rows={rows} />
-      <h3>{says.keys.clicker}</h3>
+      <h3>{messages.keys.clicker}</h3>
       <KeyList rows={clicker} />
     </Panel>
   );

@@ -1,7 +1,7 @@
 import { withPanelWords } from '../panel-words.tsx';
-import type { Panels } from '../record.ts';
+import type { PanelSources } from '../panel-types.ts';
 import { KeysPanel } from './keys.tsx';
 
-export const panels: Panels = {
+export const panels: PanelSources = {
   keys: withPanelWords(KeysPanel),
 };

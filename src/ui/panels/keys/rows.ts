@@ -1,4 +1,4 @@
-import type { Rows } from '../record.ts';
+import type { PanelMenuRows } from '../panel-types.ts';
 
 export const rows = {
   keys: {
@@ -9,4 +9,4 @@ export const rows = {
       hi: { title: 'कीबोर्ड', key: 'यही लिस्ट' },
     },
   },
-} satisfies Rows;
+} satisfies PanelMenuRows;

@@ -1,36 +1,36 @@
-/** How many reads know a write, by how long after it they ask. The table below says the same. */
+/** Chart of the share of reads that see a write, by time since the write. The table below has the same data. */
 import { useRef } from 'react';
-import type { Measured, Row } from '../../../store/jobs/laboratory.ts';
-import type { LaboratoryMessages } from '../../../words/load-laboratory.ts';
-import { Lines } from '../charts/lines.tsx';
+import type { Measured, ExperimentRow } from '../../../store/jobs/laboratory.ts';
+import type { LaboratoryMessages } from '../../../i18n/load-laboratory.ts';
+import { SeriesLines } from '../charts/lines.tsx';
 import { heightsOf, plotOf } from '../charts/plot.ts';
 import { Seconds } from '../charts/seconds.tsx';
-import { useStageSize } from '../../map/use-stage-size.ts';
+import { useViewportSize } from '../../map/use-viewport-size.ts';
 import '../charts/charts.css';
 
 const HEIGHT = 130;
 const SIZE = { width: 340, height: 180 };
-/** The charts' axis counts seconds: here one stands for a millisecond. */
+/** Scale factor that maps one millisecond to one unit of the shared axis, which counts seconds. */
 const ONE = 1_000_000;
 
-export function Curve(props: {
+export function FreshnessCurve(props: {
   readonly says: LaboratoryMessages;
-  readonly rows: readonly Row[];
+  readonly rows: readonly ExperimentRow[];
   readonly measured: readonly Measured[];
 }) {
-  const { says, rows, measured } = props;
+  const { says: text, rows, measured } = props;
   const place = useRef<HTMLDivElement>(null);
-  const { width } = useStageSize(place, SIZE);
+  const { width } = useViewportSize(place, SIZE);
   const points = rows.flatMap(({ subject }, i) =>
     subject.kind === 'fresh' ? [{ t: subject.t, value: measured[i]?.estimate?.value ?? null }] : [],
   );
   const step = (points[1]?.t ?? 1) * ONE;
   const columns = { now: 0, step, begun: points.length, drawn: points.length - 1 };
   const straight = plotOf(columns, { width, plot: HEIGHT, label: 0 }, 0);
-  // A value belongs to a moment here, not to the time between two.
+  // Values here are points in time, not intervals, so plot them on the column edges.
   const plot = { ...straight, middle: (index: number) => straight.x(index * step) };
   const values = points.map(({ value }) => value && value * 100);
-  const { curve, foot } = says.own;
+  const { curve, foot } = text.own;
   return (
     <figure className="chart" aria-label={curve}>
       <figcaption>
@@ -38,7 +38,7 @@ export function Curve(props: {
       </figcaption>
       <div ref={place} className="chart-place" style={{ height: plot.height }}>
         <svg width={plot.width} height={plot.height} aria-hidden="true" focusable="false">
-          <Lines
+          <SeriesLines
             plot={plot}
             heights={heightsOf(plot, 100, true)}
             series={[{ name: curve, short: '', values }]}

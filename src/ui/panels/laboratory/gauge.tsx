@@ -1,9 +1,9 @@
-/** A printed number and ours on one line: as far apart as they are, beside what is allowed. */
+/** Plots the measured value against the published value and its tolerance band. */
 import type { Measured, Published } from '../../../store/jobs/laboratory.ts';
 
 const WIDTH = 132;
 const MIDDLE = WIDTH / 2;
-/** The allowed band takes a fifth of the line. */
+/** The gauge spans five times the tolerance band. */
 const REACH = 5;
 
 export function Gauge({

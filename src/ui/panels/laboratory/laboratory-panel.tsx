@@ -1,48 +1,53 @@
 /**
- * The laboratory: published numbers beside this engine's, whose runs are made while somebody watches. One
- * experiment is open at a time, and only that one runs.
+ * The laboratory: runs published experiments live and compares the results. Only the open experiment runs, and one
+ * is open at a time.
  */
 import { useEffect, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { EXPERIMENTS, OWN, fitting, laboratoryOf } from '../../../store/jobs/laboratory.ts';
+import {
+  EXPERIMENTS,
+  CUSTOM_EXPERIMENT,
+  fitting,
+  laboratoryOf,
+} from '../../../store/jobs/laboratory.ts';
 import type { Experiment, Laboratory } from '../../../store/jobs/laboratory.ts';
-import { loadLaboratory } from '../../../words/load-laboratory.ts';
-import type { LaboratoryMessages } from '../../../words/load-laboratory.ts';
+import { loadLaboratory } from '../../../i18n/load-laboratory.ts';
+import type { LaboratoryMessages } from '../../../i18n/load-laboratory.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { useShell } from '../../base/context.ts';
-import { usePanelPart } from '../../base/late.ts';
+import { usePanelChunk } from '../../base/lazy.ts';
 import { OwnSystemPart } from './own-system.tsx';
 import { Results } from './results.tsx';
 import { Running } from './running.tsx';
 import './laboratory.css';
 
 export function LaboratoryPanel() {
-  const says = usePanelPart(loadLaboratory);
+  const text = usePanelChunk(loadLaboratory);
   const { app } = useShell();
   const laboratory = laboratoryOf(app);
   const [open, setOpen] = useState<string | null>(null);
   useEffect(() => laboratory.stop, [laboratory]);
-  if (!says) return null;
+  if (!text) return null;
   const fold = (id: string) => ({
     open: open === id,
     onToggle: (isOpen: boolean) => setOpen((now) => (isOpen ? id : now === id ? null : now)),
   });
   return (
-    <Panel title={says.title}>
+    <Panel title={text.title}>
       <div className="laboratory">
-        <p>{says.lead}</p>
+        <p>{text.lead}</p>
         {EXPERIMENTS.map((experiment) => (
           <Fold
             key={experiment.id}
-            title={says.experiments[experiment.id]?.title ?? experiment.id}
+            title={text.experiments[experiment.id]?.title ?? experiment.id}
             {...fold(experiment.id)}
           >
-            <Repeated {...{ says, laboratory, experiment }} />
+            <Repeated {...{ says: text, laboratory, experiment }} />
           </Fold>
         ))}
-        <Fold title={says.own.title} {...fold(OWN)}>
-          <OwnSystemPart says={says} laboratory={laboratory} />
+        <Fold title={text.own.title} {...fold(CUSTOM_EXPERIMENT)}>
+          <OwnSystemPart says={text} laboratory={laboratory} />
         </Fold>
       </div>
     </Panel>
@@ -57,7 +62,7 @@ function Fold(props: {
 }) {
   const { open } = props;
   const place = useRef<HTMLDetailsElement>(null);
-  // The one before has folded: what is open now begins where it can be read.
+  // The previously open section has collapsed, so scroll the newly opened one into view.
   useEffect(() => {
     if (open) place.current?.scrollIntoView({ block: 'start' });
   }, [open]);
@@ -81,32 +86,32 @@ function Repeated(props: {
   readonly laboratory: Laboratory;
   readonly experiment: Experiment;
 }) {
-  const { says, laboratory, experiment } = props;
+  const { says: text, laboratory, experiment } = props;
   const { id, source, published } = experiment;
   const progress = useStore(laboratory.store, ({ done }) => done[id]);
   useEffect(() => {
     const known = laboratory.store.getState().done[id];
-    // What has run to its end is there as it was.
+    // Reuse the results of an experiment that has already finished.
     if (!known || known.runs < known.of) laboratory.measure(id);
     return laboratory.stop;
   }, [laboratory, id]);
-  const told = says.experiments[id];
+  const description = text.experiments[id];
   return (
     <>
-      <p>{told?.text}</p>
-      <Running {...{ says, laboratory, id }} begin={() => laboratory.measure(id)} />
+      <p>{description?.text}</p>
+      <Running {...{ says: text, laboratory, id }} begin={() => laboratory.measure(id)} />
       <Results
-        says={says}
-        title={told?.title ?? id}
+        says={text}
+        title={description?.title ?? id}
         rows={published}
         measured={progress?.measured ?? []}
       />
       {progress && progress.runs > 0 && (
-        <p className="lab-fit">{says.fit(fitting(experiment, progress))}</p>
+        <p className="lab-fit">{text.fit(fitting(experiment, progress))}</p>
       )}
-      {published.some(({ tolerance }) => tolerance > 0) && <p className="second">{says.legend}</p>}
+      {published.some(({ tolerance }) => tolerance > 0) && <p className="second">{text.legend}</p>}
       <p className="second">
-        {says.source}: <cite>{source.paper}</cite>, {source.where}
+        {text.source}: <cite>{source.paper}</cite>, {source.where}
       </p>
     </>
   );

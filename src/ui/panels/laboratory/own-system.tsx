@@ -1,14 +1,18 @@
-/** Somebody's own system: its numbers, and how soon a write can be relied on with them. */
+/** An experiment with user-chosen N, R and W: how soon after a write do reads return it? */
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import { MOST_COPIES, OWN, ownExperiment } from '../../../store/jobs/laboratory.ts';
-import type { Laboratory, OwnSystem } from '../../../store/jobs/laboratory.ts';
-import type { LaboratoryMessages } from '../../../words/load-laboratory.ts';
-import { Curve } from './curve.tsx';
+import {
+  MAX_CUSTOM_REPLICAS,
+  CUSTOM_EXPERIMENT,
+  customExperiment,
+} from '../../../store/jobs/laboratory.ts';
+import type { Laboratory, CustomQuorumSystem } from '../../../store/jobs/laboratory.ts';
+import type { LaboratoryMessages } from '../../../i18n/load-laboratory.ts';
+import { FreshnessCurve } from './curve.tsx';
 import { Results } from './results.tsx';
 import { Running } from './running.tsx';
 
-const USUAL: OwnSystem = { copies: 3, read: 1, write: 1, disks: 'disk' };
+const USUAL: CustomQuorumSystem = { copies: 3, read: 1, write: 1, disks: 'disk' };
 
 const upTo = (most: number): readonly number[] => Array.from({ length: most }, (_, i) => i + 1);
 
@@ -16,20 +20,20 @@ export function OwnSystemPart(props: {
   readonly says: LaboratoryMessages;
   readonly laboratory: Laboratory;
 }) {
-  const { says, laboratory } = props;
-  const { own } = says;
+  const { says: text, laboratory } = props;
+  const { own } = text;
   const [system, setSystem] = useState(USUAL);
-  const progress = useStore(laboratory.store, ({ done }) => done[OWN]);
-  // What is known may be of other numbers.
+  const progress = useStore(laboratory.store, ({ done }) => done[CUSTOM_EXPERIMENT]);
+  // Always measure on mount, because stored results may be for other parameters.
   useEffect(() => {
     laboratory.measure(USUAL);
     return laboratory.stop;
   }, [laboratory]);
-  const { published } = useMemo(() => ownExperiment(system), [system]);
-  const { copies } = system;
-  const change = (part: Partial<OwnSystem>) => {
+  const { published } = useMemo(() => customExperiment(system), [system]);
+  const { copies: replicas } = system;
+  const change = (part: Partial<CustomQuorumSystem>) => {
     const next = { ...system, ...part };
-    // Nobody asks more copies than there are.
+    // Clamp R and W to N.
     const { read, write } = next;
     const within = (asked: number): number => Math.min(asked, next.copies);
     const chosen = { ...next, read: within(read), write: within(write) };
@@ -54,14 +58,16 @@ export function OwnSystemPart(props: {
     <>
       <p>{own.text}</p>
       <div className="lab-fields">
-        {number('copies', MOST_COPIES)}
-        {number('write', copies)}
-        {number('read', copies)}
+        {number('copies', MAX_CUSTOM_REPLICAS)}
+        {number('write', replicas)}
+        {number('read', replicas)}
         <label className="field">
           {own.disks}
           <select
             value={system.disks}
-            onChange={({ target }) => change({ disks: target.value as OwnSystem['disks'] })}
+            onChange={({ target }) =>
+              change({ disks: target.value as CustomQuorumSystem['disks'] })
+            }
           >
             {(['ssd', 'disk'] as const).map((kind) => (
               <option key={kind} value={kind}>
@@ -71,9 +77,13 @@ export function OwnSystemPart(props: {
           </select>
         </label>
       </div>
-      <Running {...{ says, laboratory }} id={OWN} begin={() => laboratory.measure(system)} />
-      <Curve says={says} rows={published} measured={measured} />
-      <Results says={says} title={own.title} rows={published} measured={measured} />
+      <Running
+        {...{ says: text, laboratory }}
+        id={CUSTOM_EXPERIMENT}
+        begin={() => laboratory.measure(system)}
+      />
+      <FreshnessCurve says={text} rows={published} measured={measured} />
+      <Results says={text} title={own.title} rows={published} measured={measured} />
       <p className="second">{own.range}</p>
     </>
   );

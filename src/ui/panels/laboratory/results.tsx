@@ -1,21 +1,21 @@
-/** What the runs of an experiment have come to, beside the paper's numbers where there are any. */
-import type { Measured, Published, Row } from '../../../store/jobs/laboratory.ts';
-import type { LaboratoryMessages } from '../../../words/load-laboratory.ts';
+/** A table of an experiment's results, next to the paper's values where they exist. */
+import type { Measured, Published, ExperimentRow } from '../../../store/jobs/laboratory.ts';
+import type { LaboratoryMessages } from '../../../i18n/load-laboratory.ts';
 import { RowTable } from '../../base/facts.tsx';
 import { Gauge } from './gauge.tsx';
 import { numberText, printedText, rangeText, subjectText } from './texts.ts';
 
-const isPublished = (row: Row | Published): row is Published => 'value' in row;
+const isPublished = (row: ExperimentRow | Published): row is Published => 'value' in row;
 
 export function Results(props: {
   readonly says: LaboratoryMessages;
   readonly title: string;
-  readonly rows: readonly (Row | Published)[];
-  /** In the order of the rows; empty: nothing has run yet. */
+  readonly rows: readonly (ExperimentRow | Published)[];
+  /** One entry per row, in order. Empty if nothing has run yet. */
   readonly measured: readonly Measured[];
 }) {
-  const { says, title, rows, measured } = props;
-  const { heads } = says;
+  const { says: text, title, rows, measured } = props;
+  const { heads } = text;
   const printed = rows.some(isPublished);
   return (
     <RowTable
@@ -26,21 +26,21 @@ export function Results(props: {
         const value = isPublished(row) ? row.value : null;
         const what = (
           <>
-            {subjectText(says, row)}
-            {'r' in row.subject && <small>{says.quorums(row.subject)}</small>}
+            {subjectText(text, row)}
+            {'r' in row.subject && <small>{text.quorums(row.subject)}</small>}
           </>
         );
         const here = (
           <div className="lab-here">
             <span>
-              <b>{estimate ? numberText(says, row, estimate.value, value) : '–'}</b>
-              {estimate && <small>{rangeText(says, row, estimate, value)}</small>}
+              <b>{estimate ? numberText(text, row, estimate.value, value) : '–'}</b>
+              {estimate && <small>{rangeText(text, row, estimate, value)}</small>}
             </span>
             {isPublished(row) && <Gauge published={row} estimate={estimate} />}
           </div>
         );
         const cells = isPublished(row)
-          ? [what, printedText(says, row, row.value), here]
+          ? [what, printedText(text, row, row.value), here]
           : [what, here];
         return { id: row.row, cells };
       })}

@@ -1,4 +1,4 @@
-import type { Rows } from '../record.ts';
+import type { PanelMenuRows } from '../panel-types.ts';
 
 export const rows = {
   laboratory: {
@@ -12,4 +12,4 @@ export const rows = {
       hi: { title: 'लैब', means: 'रिसर्च पेपर के नंबर, यहीं आपके सामने फिर से नापे गए' },
     },
   },
-} satisfies Rows;
+} satisfies PanelMenuRows;

@@ -1,7 +1,7 @@
-/** How far an experiment is, and the button that stops it or begins anew. */
+/** An experiment's progress, with a button to stop or restart it. */
 import { useStore } from 'zustand';
 import type { Laboratory } from '../../../store/jobs/laboratory.ts';
-import type { LaboratoryMessages } from '../../../words/load-laboratory.ts';
+import type { LaboratoryMessages } from '../../../i18n/load-laboratory.ts';
 
 export function Running(props: {
   readonly says: LaboratoryMessages;
@@ -9,22 +9,22 @@ export function Running(props: {
   readonly id: string;
   readonly begin: () => void;
 }) {
-  const { says, laboratory, id, begin } = props;
+  const { says: text, laboratory, id, begin } = props;
   const { now, done, broke } = useStore(laboratory.store);
   const { runs, of } = done[id] ?? { runs: 0, of: 0 };
   const running = now === id;
   return (
     <div className="lab-running">
       <button type="button" className="button quiet" onClick={running ? laboratory.stop : begin}>
-        {running ? says.stop : runs > 0 ? says.again : says.measure}
+        {running ? text.stop : runs > 0 ? text.again : text.measure}
       </button>
       {of > 0 && (
         <label>
           <progress value={runs} max={of} />
-          <span className="second">{says.runs({ n: runs, of })}</span>
+          <span className="second">{text.runs({ n: runs, of })}</span>
         </label>
       )}
-      {broke && <p role="alert">{says.broke}</p>}
+      {broke && <p role="alert">{text.broke}</p>}
     </div>
   );
 }

@@ -1,22 +1,22 @@
-/** Numbers of the laboratory as they are printed, and what each is about. */
-import type { Row } from '../../../store/jobs/laboratory.ts';
-import type { LaboratoryMessages } from '../../../words/load-laboratory.ts';
+/** Formats the laboratory's numbers and row labels. */
+import type { ExperimentRow } from '../../../store/jobs/laboratory.ts';
+import type { LaboratoryMessages } from '../../../i18n/load-laboratory.ts';
 
-type Shown = Pick<Row, 'unit' | 'subject'>;
+type Shown = Pick<ExperimentRow, 'unit' | 'subject'>;
 type Estimate = { readonly low: number; readonly high: number };
 
-/** A space that never breaks, as before every unit. */
-const of = (value: string, unit: string): string => `${value}\u00a0${unit}`;
-/** 0.999 as "99.9", without the digits that only a computer sees. */
+/** Joins a value and its unit with a no-break space. */
+const withUnit = (value: string, unit: string): string => `${value}\u00a0${unit}`;
+/** Formats 0.999 as "99.9", without floating-point noise. */
 const hundredths = (share: number): string => String(Number((share * 100).toPrecision(12)));
-export const percent = (share: number): string => of(hundredths(share), '%');
+export const exactPercentText = (share: number): string => withUnit(hundredths(share), '%');
 const percentile = (share: number): string => `p${hundredths(share)}`;
-export const millis = (ms: number): string => of(String(ms), 'ms');
+export const exactMillisText = (ms: number): string => withUnit(String(ms), 'ms');
 
-/** What the row is about; the numbers R and W, where there are any, stand beside it. */
+/** A row's label. R and W, if any, are rendered separately. */
 export function subjectText(
   { subjects }: LaboratoryMessages,
-  { subject }: Pick<Row, 'subject'>,
+  { subject }: Pick<ExperimentRow, 'subject'>,
 ): string {
   switch (subject.kind) {
     case 'read-time':
@@ -26,7 +26,7 @@ export function subjectText(
     case 'fresh':
       return subject.t === 0
         ? subjects.freshAtOnce
-        : subjects.freshLater({ time: millis(subject.t) });
+        : subjects.freshLater({ time: exactMillisText(subject.t) });
     case 'within':
       return subject.k === 1 ? subjects.newest : subjects.within({ n: subject.k });
     case 'leader-mean':
@@ -34,7 +34,7 @@ export function subjectText(
     case 'leader-time':
       return subjects.leaderTime({ share: percentile(subject.share) });
     case 'split-vote':
-      return subjects.splitVote({ share: percent(subject.latency) });
+      return subjects.splitVote({ share: exactPercentText(subject.latency) });
     case 'answers':
       return subject.level;
     case 'past':
@@ -44,47 +44,48 @@ export function subjectText(
 
 const digitsOf = (value: number): number => (String(value).split('.')[1] ?? '').length;
 
-/** Digits after the point: as many as the paper's number has, and one more of a share. */
+/** Decimal places: as many as the paper's value has, or one more for a percentage. */
 function digits({ unit }: Shown, printed: number | null): number {
   if (unit === 'versions') return 0;
   if (unit === 'ms') return printed === null ? 2 : digitsOf(printed);
   return printed === null ? 1 : Math.max(1, digitsOf(printed) - 1);
 }
 
-/** The paper's number, digit by digit. */
-export function printedText(says: LaboratoryMessages, row: Shown, value: number): string {
-  if (row.subject.kind === 'answers') return value === 1 ? says.answered : says.refused;
-  if (row.unit === 'share') return percent(value);
-  return row.unit === 'ms' ? millis(value) : String(value);
+/** Formats the paper's value exactly as published. */
+export function printedText(messages: LaboratoryMessages, row: Shown, value: number): string {
+  if (row.subject.kind === 'answers') return value === 1 ? messages.answered : messages.refused;
+  if (row.unit === 'share') return exactPercentText(value);
+  return row.unit === 'ms' ? exactMillisText(value) : String(value);
 }
 
 const bare = (row: Shown, value: number, printed: number | null): string =>
   (row.unit === 'share' ? value * 100 : value).toFixed(digits(row, printed));
 
-/** A number of ours; `printed`: the paper's, if there is one. */
+/** Formats a measured value. `printed` is the paper's value, if any, and sets the precision. */
 export function numberText(
-  says: LaboratoryMessages,
+  messages: LaboratoryMessages,
   row: Shown,
   value: number,
   printed: number | null,
 ): string {
   const whole = value === 0 || value === 1;
-  if (row.subject.kind === 'answers' && whole) return printedText(says, row, value);
+  if (row.subject.kind === 'answers' && whole) return printedText(messages, row, value);
   const text = bare(row, value, printed);
-  return row.unit === 'versions' ? text : of(text, row.unit === 'ms' ? 'ms' : '%');
+  return row.unit === 'versions' ? text : withUnit(text, row.unit === 'ms' ? 'ms' : '%');
 }
 
-/** Where the true one lies; null where every run says the same. */
+/** Formats the confidence interval. Null if all runs gave the same value. */
 export function rangeText(
-  says: LaboratoryMessages,
+  messages: LaboratoryMessages,
   row: Shown,
   { low, high }: Estimate,
   printed: number | null,
 ): string | null {
   if (low === high) return null;
-  if (!Number.isFinite(high)) return says.atLeast({ from: numberText(says, row, low, printed) });
-  return says.between({
+  if (!Number.isFinite(high))
+    return messages.atLeast({ from: numberText(messages, row, low, printed) });
+  return messages.between({
     from: bare(row, low, printed),
-    to: numberText(says, row, high, printed),
+    to: numberText(messages, row, high, printed),
   });
 }

@@ -1,4 +1,4 @@
-/** The panels that every learner meets: one file to fetch. */
+/** The lazy chunk with the panels that every learner uses. */
 export { CardPanel, IntroPanel } from './card.tsx';
 export { CellsPanel } from './cells-panel.tsx';
 export { InterviewPanel } from './interview-panel.tsx';

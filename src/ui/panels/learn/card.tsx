@@ -1,43 +1,43 @@
-/** C, A and P on one card, and its parts, which the start of a talk and the handout show too. */
-import { SYSTEMS } from '../../../store/run/systems.ts';
+/** The C, A and P summary card. A talk's intro and the handout reuse its parts. */
+import { BUILT_IN_NAMES } from '../../../store/run/systems.ts';
 import { useShell } from '../../base/context.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { linkTerms } from '../../base/terms.tsx';
 import { openSystem } from '../systems/open-system.ts';
-import { useLessonTongue } from './kit.ts';
-import type { Spoken } from './kit.ts';
+import { useLessonTextContext } from './kit.ts';
+import type { LessonTextProps } from './kit.ts';
 
 export function CardPanel() {
-  const tongue = useLessonTongue();
+  const context = useLessonTextContext();
   return (
-    tongue && (
-      <Panel title={tongue.says.card.title}>
-        <Card tongue={tongue} />
+    context && (
+      <Panel title={context.says.card.title}>
+        <Card tongue={context} />
       </Panel>
     )
   );
 }
 
-/** The first slide of a talk. It leaves the trade-off out: that is what the class bets on. */
+/** The first slide of a talk. It omits the trade-off, which the class is asked to predict. */
 export function IntroPanel() {
-  const tongue = useLessonTongue();
+  const context = useLessonTextContext();
   return (
-    tongue && (
-      <Panel title={tongue.says.hall.intro}>
+    context && (
+      <Panel title={context.says.hall.intro}>
         <div className="learn-card learn-intro">
-          <p>{tongue.says.hall.replicas}</p>
-          <Letters tongue={tongue} />
-          <p className="learn-choice">{tongue.says.hall.begin}</p>
+          <p>{context.says.hall.replicas}</p>
+          <CapLetters tongue={context} />
+          <p className="learn-choice">{context.says.hall.begin}</p>
         </div>
       </Panel>
     )
   );
 }
 
-export function Letters({ tongue }: Spoken) {
+export function CapLetters({ tongue: context }: LessonTextProps) {
   return linkTerms(
     <dl className="learn-letters">
-      {Object.entries(tongue.says.card.letters).map(([letter, [word, means]]) => (
+      {Object.entries(context.says.card.letters).map(([letter, [word, means]]) => (
         <div key={letter}>
           <dt>
             <b>{letter}</b> {word}
@@ -62,27 +62,27 @@ export function Terms({ terms }: { readonly terms: readonly (readonly string[])[
   );
 }
 
-function Card({ tongue }: Spoken) {
+function Card({ tongue: context }: LessonTextProps) {
   const { app } = useShell();
-  const { card: says } = tongue.says;
+  const { card: text } = context.says;
   return linkTerms(
     <div className="learn-card">
-      <Letters tongue={tongue} />
-      <p className="learn-choice">{says.choice}</p>
-      <Terms terms={says.terms} />
-      <h3>{says.mine}</h3>
+      <CapLetters tongue={context} />
+      <p className="learn-choice">{text.choice}</p>
+      <Terms terms={text.terms} />
+      <h3>{text.mine}</h3>
       <ol>
-        {says.ask.map((question) => (
+        {text.ask.map((question) => (
           <li key={question}>{question}</li>
         ))}
       </ol>
-      <h3>{says.who}</h3>
-      <p className="second">{says.whoMeans}</p>
+      <h3>{text.who}</h3>
+      <p className="second">{text.whoMeans}</p>
       <dl className="learn-chose">
-        {Object.entries(says.chose).map(([system, [name, chose]]) => (
+        {Object.entries(text.chose).map(([system, [name, chose]]) => (
           <div key={system}>
             <dt>
-              {SYSTEMS.includes(system) ? (
+              {BUILT_IN_NAMES.includes(system) ? (
                 <button type="button" className="link" onClick={() => openSystem(app, system)}>
                   {name}
                 </button>

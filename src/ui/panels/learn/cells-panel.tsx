@@ -1,17 +1,17 @@
-/** All settings of an exercise, tried by the page: each a run to open. */
+/** Tries every combination of an exercise's settings and shows the results. Each opens its run. */
 import { useEffect } from 'react';
-import type { Cell } from '../../../engine/index.ts';
+import type { SettingsOutcome } from '../../../engine/index.ts';
 import { isMet } from '../../../store/lesson/form.ts';
 import { isSpaceTried, stepOf } from '../../../store/lesson/progress.ts';
 import { useActions } from '../../base/context.ts';
 import { Panel } from '../../base/panel/panel.tsx';
-import { readingName, readingText, textOf, wantedText } from '../../told/lesson-text.ts';
-import { useLessonTongue, usePlayer, useProgress } from './kit.ts';
+import { readingName, readingText, lessonTextOf, wantedText } from '../../text/lesson-text.ts';
+import { useLessonTextContext, usePlayer, useProgress } from './kit.ts';
 import { LearnPanel } from './learn-panel.tsx';
 import { Tick } from './tick.tsx';
 
 export function CellsPanel() {
-  const tongue = useLessonTongue();
+  const context = useLessonTextContext();
   const player = usePlayer();
   const actions = useActions();
   const progress = useProgress();
@@ -22,23 +22,25 @@ export function CellsPanel() {
   }, [player, hasSpace]);
   const { lesson, cells } = progress;
   if (!lesson || !hasSpace) return <LearnPanel />;
-  if (!tongue) return null;
-  const { task: says } = tongue.says;
-  const said = (key: Cell['settings'][number]['value']): string =>
-    textOf(tongue, lesson, String(key)) ?? String(key);
-  const nameOf = ({ settings }: Cell): string =>
-    settings.map(({ value }, index) => `${said(space[index]!.say)}\u00a0${said(value)}`).join(' ');
+  if (!context) return null;
+  const { task: text } = context.says;
+  const labelOf = (key: SettingsOutcome['settings'][number]['value']): string =>
+    lessonTextOf(context, lesson, String(key)) ?? String(key);
+  const nameOf = ({ settings }: SettingsOutcome): string =>
+    settings
+      .map(({ value }, index) => `${labelOf(space[index]!.say)}\u00a0${labelOf(value)}`)
+      .join(' ');
   const solve = cells?.filter(({ solves }) => solves).length ?? 0;
   return (
-    <Panel title={says.allSettings}>
+    <Panel title={text.allSettings}>
       <output className="panel-lead">
-        {isSpaceTried(progress) && says.tried({ n: cells!.length, solve })}
+        {isSpaceTried(progress) && text.tried({ n: cells!.length, solve })}
       </output>
-      <p className="second">{says.cells}</p>
+      <p className="second">{text.cells}</p>
       <ol className="learn-goals">
         {goal.map((condition, index) => (
           <li key={index}>
-            {readingName(tongue, condition[0])}: {wantedText(tongue, condition)}
+            {readingName(context, condition[0])}: {wantedText(context, condition)}
           </li>
         ))}
       </ol>
@@ -62,7 +64,7 @@ export function CellsPanel() {
                 <Tick
                   key={index}
                   is={isMet(condition, cell.readings) ? 'met' : 'wrong'}
-                  label={readingText(tongue, condition[0], cell.readings)}
+                  label={readingText(context, condition[0], cell.readings)}
                 />
               ))}
             </span>

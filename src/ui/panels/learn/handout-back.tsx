@@ -1,6 +1,6 @@
 /** The back of the handout: the theorem, its terms, real databases, and further reading. */
-import { Letters, Terms } from './card.tsx';
-import type { Spoken } from './kit.ts';
+import { CapLetters, Terms } from './card.tsx';
+import type { LessonTextProps } from './kit.ts';
 
 /** Abadi's classification (2012). */
 const DATABASES = [
@@ -10,7 +10,7 @@ const DATABASES = [
   ['PC', 'EL', 'PNUTS'],
 ] as const;
 
-/** Citations are the same in every language. */
+/** Citations are not translated. */
 const READING = [
   'Gilbert & Lynch (2002). Brewer’s conjecture and the feasibility of consistent, available, partition-tolerant web services. ACM SIGACT News 33(2).',
   'Brewer (2012). CAP twelve years later: how the “rules” have changed. IEEE Computer 45(2).',
@@ -20,17 +20,17 @@ const READING = [
   'Ongaro & Ousterhout (2014). In search of an understandable consensus algorithm (Raft). USENIX ATC.',
 ];
 
-export function HandoutBack({ tongue }: Spoken) {
-  const { handout: says, card } = tongue.says;
-  const { databases } = says;
+export function HandoutBack({ tongue: context }: LessonTextProps) {
+  const { handout: text, card } = context.says;
+  const { databases } = text;
   return (
     <section className="learn-card">
-      <h1>{says.back}</h1>
-      <Letters tongue={tongue} />
+      <h1>{text.back}</h1>
+      <CapLetters tongue={context} />
       <div className="handout-theorem">
-        <Terms terms={[says.theorem, says.sketch]} />
+        <Terms terms={[text.theorem, text.sketch]} />
       </div>
-      <Terms terms={[...card.terms, ...says.terms]} />
+      <Terms terms={[...card.terms, ...text.terms]} />
       <h2>{databases.title}</h2>
       <table>
         <thead>
@@ -52,7 +52,7 @@ export function HandoutBack({ tongue }: Spoken) {
         </tbody>
       </table>
       <small>{databases.note}</small>
-      <h2>{says.reading}</h2>
+      <h2>{text.reading}</h2>
       <ul className="handout-reading" lang="en">
         {READING.map((source) => (
           <li key={source}>{source}</li>

@@ -1,29 +1,35 @@
-/** One A4 sheet, black on white: bets and tasks on the front, the theory on the back; for the teacher, more. */
+/** The printed A4 handout: questions and exercises on the front, theory on the back, plus notes for the teacher. */
 import { useEffect, useEffectEvent, useState } from 'react';
 import { createPortal } from 'react-dom';
-import type { Lesson, Marked } from '../../../engine/index.ts';
-import { shortFragmentOf } from '../../../store/files/short-address.ts';
+import type { Lesson, StepResult } from '../../../engine/index.ts';
+import { shortFragmentOf } from '../../../store/persistence/short-address.ts';
 import { readingsIn, scenesOf } from '../../../store/lesson/form.ts';
 import { fragmentOf } from '../../../store/lesson/links.ts';
-import { marksOf } from '../../../store/lesson/questions.ts';
-import { minutesOf, rowsOf } from '../../../store/lesson/talks.ts';
+import { gradeLessons } from '../../../store/lesson/questions.ts';
+import { minutesOf, talkRows } from '../../../store/lesson/talks.ts';
 import type { Stop } from '../../../store/lesson/talks.ts';
-import { askText, optionText, readingText, textOf, titleOf } from '../../told/lesson-text.ts';
+import {
+  betQuestionText,
+  optionText,
+  readingText,
+  lessonTextOf,
+  titleOf,
+} from '../../text/lesson-text.ts';
 import { findPageAddress } from '../share/page-address.ts';
-import { QR_MOST, pictureOf } from '../share/share-qr.tsx';
+import { QR_MAX_LENGTH, qrDataUrl } from '../share/share-qr.tsx';
 import { HandoutBack } from './handout-back.tsx';
 import { usePlayer } from './kit.ts';
-import type { Spoken } from './kit.ts';
+import type { LessonTextProps } from './kit.ts';
 import { PaperMap } from './paper-map.tsx';
 import './handout.css';
 
 const TASKS = 2;
 const HASH_SHOWN = 8;
 
-type Marks = ReadonlyMap<Lesson, readonly Marked[]>;
+type Marks = ReadonlyMap<Lesson, readonly StepResult[]>;
 const stepAt = ({ lesson, step }: Stop) => lesson.steps[step]!;
 
-/** Those of the talk; where it has too few, those of its lessons, to do at home. */
+/** The handout's exercises: the talk's own, topped up from its lessons as homework. */
 function tasksOf(stops: readonly Stop[]): readonly Stop[] {
   const others = [...new Set(stops.map(({ lesson }) => lesson))]
     .flatMap((lesson) => lesson.steps.map((_, step) => ({ lesson, step })))
@@ -31,16 +37,16 @@ function tasksOf(stops: readonly Stop[]): readonly Stop[] {
   return [...stops, ...others].filter((stop) => stepAt(stop).exercise).slice(0, TASKS);
 }
 
-/** It prints whenever `asked` is another one. */
+/** Renders the handout and prints it whenever the identity of `asked` changes. */
 export function Handout(
-  props: Spoken & {
+  props: LessonTextProps & {
     readonly talk: number;
     readonly stops: readonly Stop[];
     readonly asked: { readonly forTeacher: boolean };
   },
 ) {
-  const { tongue, talk, stops, asked } = props;
-  const { handout: says } = tongue.says;
+  const { tongue: context, talk, stops, asked } = props;
+  const { handout: messages } = context.says;
   const { open } = usePlayer();
   const [ready, setReady] = useState<{
     asked: typeof asked;
@@ -50,7 +56,7 @@ export function Handout(
   const bets = stops.filter((stop) => stepAt(stop).bet);
   const marked = useEffectEvent(async (): Promise<Marks | null> => {
     const lessons = [...new Set(bets.map(({ lesson }) => lesson))];
-    return lessons.length > 0 ? marksOf(open, lessons).catch(() => null) : new Map();
+    return lessons.length > 0 ? gradeLessons(open, lessons).catch(() => null) : new Map();
   });
   useEffect(() => {
     const marks = asked.forTeacher ? marked() : Promise.resolve(null);
@@ -67,28 +73,28 @@ export function Handout(
   const paper = createPortal(
     <div className="handout">
       <section>
-        <h1>{talk > 0 ? says.title : titleOf(tongue, first.lesson)}</h1>
+        <h1>{talk > 0 ? messages.title : titleOf(context, first.lesson)}</h1>
         <div className="handout-front">
-          <PaperMap tongue={tongue} scene={scenesOf(first.lesson)[first.step]!} />
+          <PaperMap tongue={context} scene={scenesOf(first.lesson)[first.step]!} />
           <div className="handout-tasks">
-            <h2>{says.tasks}</h2>
+            <h2>{messages.tasks}</h2>
             {tasksOf(stops).map((stop, index) => (
-              <Task key={index} tongue={tongue} stop={stop} page={ready?.page} />
+              <Task key={index} tongue={context} stop={stop} page={ready?.page} />
             ))}
           </div>
         </div>
-        <Bets tongue={tongue} bets={bets} />
+        <Bets tongue={context} bets={bets} />
       </section>
-      <HandoutBack tongue={tongue} />
+      <HandoutBack tongue={context} />
       {ready?.asked.forTeacher && (
         <section>
-          <h1>{says.notes}</h1>
-          {talk > 0 && <Sheet tongue={tongue} talk={talk} />}
-          <h2>{says.answers}</h2>
+          <h1>{messages.notes}</h1>
+          {talk > 0 && <Sheet tongue={context} talk={talk} />}
+          <h2>{messages.answers}</h2>
           {ready.marks ? (
-            <Answers {...{ tongue, bets }} marks={ready.marks} />
+            <Answers {...{ tongue: context, bets }} marks={ready.marks} />
           ) : (
-            <p>{says.failed}</p>
+            <p>{messages.failed}</p>
           )}
         </section>
       )}
@@ -97,25 +103,25 @@ export function Handout(
   );
   return (
     <>
-      <output>{ready?.asked !== asked && asked.forTeacher && says.working}</output>
+      <output>{ready?.asked !== asked && asked.forTeacher && messages.working}</output>
       {paper}
     </>
   );
 }
 
 function Task({
-  tongue,
+  tongue: context,
   stop,
   page,
-}: Spoken & { readonly stop: Stop; readonly page: string | undefined }) {
+}: LessonTextProps & { readonly stop: Stop; readonly page: string | undefined }) {
   const short = shortFragmentOf(stop.lesson, stop.step);
   const fragment = short ?? fragmentOf(stop);
   const address = `${page}#${fragment}`;
-  const text = textOf(tongue, stop.lesson, stepAt(stop).say) ?? tongue.says.task.yours;
+  const text = lessonTextOf(context, stop.lesson, stepAt(stop).say) ?? context.says.task.yours;
   return (
     <figure>
-      {page && fragment !== '' && address.length <= QR_MOST && (
-        <img src={pictureOf(address)} alt={address} />
+      {page && fragment !== '' && address.length <= QR_MAX_LENGTH && (
+        <img src={qrDataUrl(address)} alt={address} />
       )}
       <figcaption>
         {text}
@@ -130,14 +136,14 @@ function Task({
   );
 }
 
-function Bets({ tongue, bets }: Spoken & { readonly bets: readonly Stop[] }) {
-  const { handout: says } = tongue.says;
+function Bets({ tongue: context, bets }: LessonTextProps & { readonly bets: readonly Stop[] }) {
+  const { handout: messages } = context.says;
   if (bets.length === 0) return null;
   return (
     <table className="handout-bets">
       <thead>
         <tr>
-          {[says.question, says.guess, says.run, says.why].map((head) => (
+          {[messages.question, messages.guess, messages.run, messages.why].map((head) => (
             <th key={head}>{head}</th>
           ))}
         </tr>
@@ -150,18 +156,18 @@ function Bets({ tongue, bets }: Spoken & { readonly bets: readonly Stop[] }) {
             <tr key={index}>
               <th scope="row">
                 <b>{index + 1}.</b>{' '}
-                {index > 0 && bets[index - 1]!.lesson !== lesson && `${titleOf(tongue, lesson)}: `}
-                {textOf(tongue, lesson, say)} <b>{askText(tongue, lesson, bet!)}</b>
+                {index > 0 && bets[index - 1]!.lesson !== lesson && `${titleOf(context, lesson)}: `}
+                {lessonTextOf(context, lesson, say)} <b>{betQuestionText(context, lesson, bet!)}</b>
               </th>
               <td>
                 {bet!.options.map((option, position) => (
                   <p key={position}>
-                    <b>({position + 1})</b> {optionText(tongue, lesson, option)}
+                    <b>({position + 1})</b> {optionText(context, lesson, option)}
                   </p>
                 ))}
               </td>
-              <td aria-label={says.run} />
-              <td aria-label={says.why} />
+              <td aria-label={messages.run} />
+              <td aria-label={messages.why} />
             </tr>
           );
         })}
@@ -170,7 +176,11 @@ function Bets({ tongue, bets }: Spoken & { readonly bets: readonly Stop[] }) {
   );
 }
 
-function Answers({ tongue, bets, marks }: Spoken & { bets: readonly Stop[]; marks: Marks }) {
+function Answers({
+  tongue: context,
+  bets,
+  marks,
+}: LessonTextProps & { bets: readonly Stop[]; marks: Marks }) {
   return (
     <ol>
       {bets.map((stop, index) => {
@@ -181,14 +191,14 @@ function Answers({ tongue, bets, marks }: Spoken & { bets: readonly Stop[]; mark
         const { seed } = scenesOf(lesson)[stop.step]!.run;
         return (
           <li key={index}>
-            {askText(tongue, lesson, bet)}{' '}
-            <b>{right.map((one) => optionText(tongue, lesson, bet.options[one]!)).join(' · ')}</b>{' '}
-            <small>{tongue.says.handout.proof({ seed, hash: hash.slice(0, HASH_SHOWN) })}</small>
+            {betQuestionText(context, lesson, bet)}{' '}
+            <b>{right.map((one) => optionText(context, lesson, bet.options[one]!)).join(' · ')}</b>{' '}
+            <small>{context.says.handout.proof({ seed, hash: hash.slice(0, HASH_SHOWN) })}</small>
             {option && (
               <p>
-                {textOf(tongue, lesson, option.why)}{' '}
+                {lessonTextOf(context, lesson, option.why)}{' '}
                 {readingsIn(option.if)
-                  .map((name) => readingText(tongue, name, readings))
+                  .map((name) => readingText(context, name, readings))
                   .join(' · ')}
               </p>
             )}
@@ -200,8 +210,8 @@ function Answers({ tongue, bets, marks }: Spoken & { bets: readonly Stop[]; mark
 }
 
 /** The teacher's notes for a talk. */
-export function Sheet({ tongue, talk }: Spoken & { readonly talk: number }) {
-  const { columns, rows } = tongue.says.hall;
+export function Sheet({ tongue: context, talk }: LessonTextProps & { readonly talk: number }) {
+  const { columns, rows } = context.says.hall;
   return (
     <table className="learn-sheet">
       <thead>
@@ -212,7 +222,7 @@ export function Sheet({ tongue, talk }: Spoken & { readonly talk: number }) {
         </tr>
       </thead>
       <tbody>
-        {rowsOf(talk).map((row) => (
+        {talkRows(talk).map((row) => (
           <tr key={row.id}>
             {[String(minutesOf(row, talk)), ...rows[row.id]].map((cell, index) => (
               <td key={index} data-head={Object.values(columns)[index]}>

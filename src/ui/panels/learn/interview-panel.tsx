@@ -1,19 +1,21 @@
-/** Interview questions: first the reader's own answer against a clock, then ours, then its run. */
+/** Interview questions: the learner answers against a timer, then sees the model answer and a demo run. */
 import { useEffect, useState } from 'react';
 import { builtInLesson } from '../../../store/lesson/talks.ts';
-import { SYSTEMS } from '../../../store/run/systems.ts';
-import type { LearnMessages } from '../../../words/load-learn.ts';
+import { BUILT_IN_NAMES } from '../../../store/run/systems.ts';
+import type { LearnMessages } from '../../../i18n/load-learn.ts';
 import { useShell } from '../../base/context.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { linkTerms } from '../../base/terms.tsx';
 import { openSystem } from '../systems/open-system.ts';
-import { useLessonTongue, usePlayer } from './kit.ts';
-import type { Spoken } from './kit.ts';
+import { useLessonTextContext, usePlayer } from './kit.ts';
+import type { LessonTextProps } from './kit.ts';
 
-type Asked = keyof LearnMessages['interview']['questions'];
+type QuestionId = keyof LearnMessages['interview']['questions'];
 
-/** What shows each: a lesson at the step that says this, or a system once it is built in. */
-export const SHOWN_BY: Readonly<Record<Asked, readonly [lessonOrSystem: string, say?: string]>> = {
+/** The demo for each question: a lesson and the caption key of a step, or a built-in system. */
+export const INTERVIEW_DEMOS: Readonly<
+  Record<QuestionId, readonly [lessonOrSystem: string, say?: string]>
+> = {
   example: ['boards', 'line'],
   shop: ['flipkart'],
   eventual: ['always', 'repaired'],
@@ -31,31 +33,31 @@ export const SHOWN_BY: Readonly<Record<Asked, readonly [lessonOrSystem: string, 
 const SECONDS = 30;
 
 export function InterviewPanel() {
-  const tongue = useLessonTongue();
+  const context = useLessonTextContext();
   return (
-    tongue && (
-      <Panel title={tongue.says.interview.title}>
-        {(Object.keys(SHOWN_BY) as Asked[]).map((asked) => (
-          <Question key={asked} tongue={tongue} asked={asked} />
+    context && (
+      <Panel title={context.says.interview.title}>
+        {(Object.keys(INTERVIEW_DEMOS) as QuestionId[]).map((asked) => (
+          <Question key={asked} tongue={context} asked={asked} />
         ))}
       </Panel>
     )
   );
 }
 
-function Question({ tongue, asked }: Spoken & { readonly asked: Asked }) {
-  const { interview: says } = tongue.says;
+function Question({ tongue: context, asked }: LessonTextProps & { readonly asked: QuestionId }) {
+  const { interview: text } = context.says;
   const { app } = useShell();
   const player = usePlayer();
-  // Null: the clock has not been started; 0: our answer is shown.
+  // Seconds left. Null if the timer has not started; 0 shows the model answer.
   const [left, setLeft] = useState<number | null>(null);
   useEffect(() => {
     if (!left) return undefined;
     const timer = setTimeout(() => setLeft(left - 1), 1000);
     return () => clearTimeout(timer);
   }, [left]);
-  const [question, answer] = says.questions[asked];
-  const [id, say] = SHOWN_BY[asked];
+  const [question, answer] = text.questions[asked];
+  const [id, say] = INTERVIEW_DEMOS[asked];
   const lesson = builtInLesson(id);
   const show = (): void => {
     if (lesson) player.start({ lesson, step: lesson.steps.findIndex((one) => one.say === say) });
@@ -67,7 +69,7 @@ function Question({ tongue, asked }: Spoken & { readonly asked: Asked }) {
         <b>{question}</b>
       </summary>
       <p role="timer" className="learn-clock">
-        {left !== null && left > 0 && says.left({ seconds: left })}
+        {left !== null && left > 0 && text.left({ seconds: left })}
       </p>
       <p aria-live="polite">{left === 0 && linkTerms(answer)}</p>
       <div className="panel-buttons learn-buttons">
@@ -76,7 +78,7 @@ function Question({ tongue, asked }: Spoken & { readonly asked: Asked }) {
           className={left === null ? 'button' : 'button quiet'}
           onClick={() => setLeft(SECONDS)}
         >
-          {says.yourself}
+          {text.yourself}
         </button>
         <button
           type="button"
@@ -84,11 +86,11 @@ function Question({ tongue, asked }: Spoken & { readonly asked: Asked }) {
           aria-expanded={left === 0}
           onClick={() => setLeft(left === 0 ? null : 0)}
         >
-          {says.ours}
+          {text.ours}
         </button>
-        {(lesson !== undefined || SYSTEMS.includes(id)) && (
+        {(lesson !== undefined || BUILT_IN_NAMES.includes(id)) && (
           <button type="button" className="button quiet" onClick={show}>
-            {says.show}
+            {text.show}
           </button>
         )}
       </div>

@@ -1,24 +1,24 @@
-/** What all parts of Learn need: its sentences, the player, and where the reader is. */
+/** Hooks shared by the lesson UI: messages, the lesson player and progress. */
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import { playerOf } from '../../../store/lesson/player.ts';
 import type { Player } from '../../../store/lesson/player.ts';
-import type { Progress } from '../../../store/lesson/progress.ts';
-import { loadLearn } from '../../../words/load-learn.ts';
+import type { LessonProgress } from '../../../store/lesson/progress.ts';
+import { loadLearn } from '../../../i18n/load-learn.ts';
 import { useShell } from '../../base/context.ts';
-import { usePanelPart } from '../../base/late.ts';
-import type { LessonTongue } from '../../told/lesson-text.ts';
+import { usePanelChunk } from '../../base/lazy.ts';
+import type { LessonTextContext } from '../../text/lesson-text.ts';
 
-export interface Spoken {
-  readonly tongue: LessonTongue;
+export interface LessonTextProps {
+  readonly tongue: LessonTextContext;
 }
 
-/** Null until the sentences are here. */
-export function useLessonTongue(): LessonTongue | null {
+/** Null until the lesson messages have loaded. */
+export function useLessonTextContext(): LessonTextContext | null {
   const { words, language } = useShell();
-  const says = usePanelPart(loadLearn);
-  return useMemo(() => says && { words, says, language }, [words, says, language]);
+  const text = usePanelChunk(loadLearn);
+  return useMemo(() => text && { words, says: text, language }, [words, text, language]);
 }
 
 export const usePlayer = (): Player => playerOf(useShell().app);
-export const useProgress = (): Progress => useStore(usePlayer().store);
+export const useProgress = (): LessonProgress => useStore(usePlayer().store);

@@ -1,29 +1,29 @@
-/** Learn: where to start, the card, the interview corner; below them all lessons, and what a teacher needs. */
+/** The Learn page: the starting point, summary card, interview questions, all lessons and teacher tools. */
 import { useState } from 'react';
 import type { Lesson, Problem } from '../../../engine/index.ts';
-import { textOfFile } from '../../../store/files/documents.ts';
+import { textOfFile } from '../../../store/persistence/documents.ts';
 import { readLessonText } from '../../../store/lesson/links.ts';
 import { BEGINNER_PATH, NUMBERED } from '../../../store/lesson/talks.ts';
 import type { Panel as PanelId } from '../../../store/state/state.ts';
-import { loadProblems } from '../../../words/load-problems.ts';
-import { problemText } from '../../../words/problems.ts';
+import { loadProblems } from '../../../i18n/load-problems.ts';
+import { problemText } from '../../../i18n/problems.ts';
 import { useActions, useShell } from '../../base/context.ts';
-import { useLate } from '../../base/late.ts';
+import { useLazy } from '../../base/lazy.ts';
 import { Panel } from '../../base/panel/panel.tsx';
-import { textOf, titleOf } from '../../told/lesson-text.ts';
+import { lessonTextOf, titleOf } from '../../text/lesson-text.ts';
 import { rows } from '../glossary/rows.ts';
-import { DeedRow } from '../more/menu-rows.tsx';
-import { useLessonTongue, usePlayer } from './kit.ts';
-import type { Spoken } from './kit.ts';
+import { ActionRow } from '../more/menu-rows.tsx';
+import { useLessonTextContext, usePlayer } from './kit.ts';
+import type { LessonTextProps } from './kit.ts';
 import { Tick } from './tick.tsx';
 import './learn.css';
 
 export function LearnPanel() {
-  const tongue = useLessonTongue();
+  const context = useLessonTextContext();
   const player = usePlayer();
   const actions = useActions();
-  if (!tongue) return null;
-  const { menu, card, interview, hall, maker } = tongue.says;
+  if (!context) return null;
+  const { menu, card, interview, hall, maker } = context.says;
   const unfinished = (lessons: readonly Lesson[]) =>
     lessons.filter((one) => !player.finished.has(one));
   const tally = (lessons: readonly Lesson[]): string | undefined => {
@@ -35,7 +35,7 @@ export function LearnPanel() {
       {unfinished(lessons).length === 0 && <Tick is="met" label={menu.finished} />} {name}
     </>
   );
-  const door = (panel: PanelId, { title, means }: { title: string; means: string }) => (
+  const panelLink = (panel: PanelId, { title, means }: { title: string; means: string }) => (
     <button
       type="button"
       className="panel-row"
@@ -48,29 +48,29 @@ export function LearnPanel() {
   );
   return (
     <Panel title={menu.title}>
-      <DeedRow
+      <ActionRow
         name={ticked(menu.start, BEGINNER_PATH)}
         means={tally(BEGINNER_PATH) ?? menu.startMeans}
         onPress={() =>
           player.start({ lesson: unfinished(BEGINNER_PATH)[0] ?? NUMBERED[0]!, step: 0 })
         }
       />
-      {door('card', card)}
-      {door('glossary', rows.glossary.label[tongue.language])}
-      {door('interview', interview)}
+      {panelLink('card', card)}
+      {panelLink('glossary', rows.glossary.label[context.language])}
+      {panelLink('interview', interview)}
       <details className="panel-row learn-fold">
         <summary>
           <b>{menu.all}</b> <span className="second">{tally(NUMBERED)}</span>
         </summary>
         {NUMBERED.map((lesson, index) => (
-          <DeedRow
+          <ActionRow
             key={lesson.id}
-            name={ticked(`${index + 1}. ${titleOf(tongue, lesson)}`, [lesson])}
-            means={textOf(tongue, lesson, 'aim') ?? ''}
+            name={ticked(`${index + 1}. ${titleOf(context, lesson)}`, [lesson])}
+            means={lessonTextOf(context, lesson, 'aim') ?? ''}
             onPress={() => player.start({ lesson, step: 0 })}
           />
         ))}
-        <DeedRow
+        <ActionRow
           name={menu.hops}
           onPress={() => {
             actions.openPanel(null);
@@ -78,19 +78,19 @@ export function LearnPanel() {
           }}
         />
       </details>
-      {door('hall', hall)}
-      {door('maker', maker)}
-      <LessonFile tongue={tongue} />
+      {panelLink('hall', hall)}
+      {panelLink('maker', maker)}
+      <LessonFile tongue={context} />
     </Panel>
   );
 }
 
-function LessonFile({ tongue }: Spoken) {
-  const { menu } = tongue.says;
+function LessonFile({ tongue: context }: LessonTextProps) {
+  const { menu } = context.says;
   const { store } = useShell().app;
   const player = usePlayer();
   const [problem, setProblem] = useState<Problem | null>(null);
-  const problems = useLate(problem && loadProblems);
+  const problems = useLazy(problem && loadProblems);
   const open = async (file: File): Promise<void> => {
     const text = await textOfFile(file);
     if (typeof text !== 'string') {
@@ -112,7 +112,7 @@ function LessonFile({ tongue }: Spoken) {
           onChange={({ target }) => {
             const file = target.files?.[0];
             if (file) void open(file);
-            // The same file may be chosen again once it is mended.
+            // Reset the input, so that the same file can be chosen again after it is fixed.
             target.value = '';
           }}
         />

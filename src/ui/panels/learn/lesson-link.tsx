@@ -1,11 +1,11 @@
-/** A lesson's link, with all the ways in which the page shares one. */
-import { loadShare } from '../../../words/load-share.ts';
-import { useLate } from '../../base/late.ts';
+/** Shows a lesson's link with all the standard sharing options. */
+import { loadShare } from '../../../i18n/load-share.ts';
+import { useLazy } from '../../base/lazy.ts';
 import { ShareLink } from '../share/share-link.tsx';
 import '../share/share.css';
 
-/** Nothing where it is too large for a link. */
+/** Renders nothing if `fragment` is empty, which means that the lesson is too large for a link. */
 export function LessonLink(props: { readonly fragment: string; readonly title: string }) {
-  const says = useLate(loadShare);
-  return says && props.fragment !== '' && <ShareLink says={says} {...props} />;
+  const text = useLazy(loadShare);
+  return text && props.fragment !== '' && <ShareLink says={text} {...props} />;
 }

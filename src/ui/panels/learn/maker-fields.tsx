@@ -1,17 +1,17 @@
-/** Fields of the form that makes a lesson, and its task. */
+/** The lesson maker's form fields, including those for its exercise. */
 import type { DraftGoal, LessonDraft, ReadingValue } from '../../../engine/index.ts';
 import { LESSON_LIMITS } from '../../../store/lesson/form.ts';
-import { GOALS, choicesOf, subjectsOf } from '../../../store/lesson/maker.ts';
-import type { Made, Material } from '../../../store/lesson/maker.ts';
-import { readingName, valueText } from '../../told/lesson-text.ts';
-import type { Spoken } from './kit.ts';
+import { LESSON_GOALS_MAX, choicesOf, subjectsOf } from '../../../store/lesson/maker.ts';
+import type { MadeLesson, LessonSourceRun } from '../../../store/lesson/maker.ts';
+import { readingName, readingValueText } from '../../text/lesson-text.ts';
+import type { LessonTextProps } from './kit.ts';
 
-export interface Making extends Spoken {
-  readonly material: Material;
+export interface LessonMakerProps extends LessonTextProps {
+  readonly material: LessonSourceRun;
   readonly draft: LessonDraft;
   readonly change: (news: Partial<LessonDraft>) => void;
-  /** What the draft came to last; null: nothing yet. */
-  readonly made: Made | null;
+  /** The result of the last build of the draft, or null if there is none yet. */
+  readonly made: MadeLesson | null;
 }
 
 interface Field {
@@ -20,7 +20,7 @@ interface Field {
   readonly onChange: (value: string) => void;
 }
 
-export function TextField({ label, value, onChange }: Field) {
+export function MakerTextField({ label, value, onChange }: Field) {
   return (
     <label className="field">
       {label}
@@ -51,23 +51,23 @@ function ChoiceField(
   );
 }
 
-/** '' among the names stands for none. */
+/** A select for a metric. An empty string in `names` is the "none" option. */
 export function ReadingField({
-  tongue,
+  tongue: context,
   names,
   ...field
-}: Spoken & Field & { readonly names: readonly string[] }) {
+}: LessonTextProps & Field & { readonly names: readonly string[] }) {
   const nameOf = (name: string): string =>
-    name === '' ? tongue.says.maker.noNumber : readingName(tongue, name);
+    name === '' ? context.says.maker.noNumber : readingName(context, name);
   return <ChoiceField {...field} options={names.map((name) => [name, nameOf(name)])} />;
 }
 
-export function MakerTask(props: Making) {
-  const { tongue, material, draft, change } = props;
-  const { maker: says } = tongue.says;
+export function MakerTask(props: LessonMakerProps) {
+  const { tongue: context, material, draft, change } = props;
+  const { maker: messages } = context.says;
   const { task } = draft;
   const names = subjectsOf(material, 0);
-  // Until the teacher says otherwise, the goal is what her own run has come to.
+  // By default, the goal is the value that the author's own run reached.
   const goalOf = (reading: string): DraftGoal => ({ reading, is: 'is' });
   return (
     <div className="maker-act">
@@ -77,24 +77,24 @@ export function MakerTask(props: Making) {
           checked={task !== null}
           onChange={() => change({ task: task ? null : { say: '', goals: [goalOf(names[0]!)] } })}
         />
-        <b>{says.task}</b>
+        <b>{messages.task}</b>
       </label>
       {task && (
         <div className="maker-inner">
-          <p className="second">{says.taskMeans}</p>
-          <TextField
-            label={says.taskSays}
+          <p className="second">{messages.taskMeans}</p>
+          <MakerTextField
+            label={messages.taskSays}
             value={task.say}
             onChange={(say) => change({ task: { ...task, say } })}
           />
-          {[...task.goals, null].slice(0, GOALS).map((goal, index) => {
+          {[...task.goals, null].slice(0, LESSON_GOALS_MAX).map((goal, index) => {
             const put = (...next: DraftGoal[]): void =>
               change({ task: { ...task, goals: task.goals.toSpliced(index, 1, ...next) } });
             return (
-              <fieldset key={index} aria-label={says.number({ n: index + 1 })}>
+              <fieldset key={index} aria-label={messages.number({ n: index + 1 })}>
                 <ReadingField
-                  tongue={tongue}
-                  label={says.number({ n: index + 1 })}
+                  tongue={context}
+                  label={messages.number({ n: index + 1 })}
                   names={index === 0 ? names : ['', ...names]}
                   value={goal?.reading ?? ''}
                   onChange={(reading) => (reading === '' ? put() : put(goalOf(reading)))}
@@ -110,37 +110,37 @@ export function MakerTask(props: Making) {
 }
 
 function Wanted({
-  tongue,
+  tongue: context,
   made,
   goal,
   put,
-}: Making & { goal: DraftGoal; put: (goal: DraftGoal) => void }) {
-  const { maker: says } = tongue.says;
+}: LessonMakerProps & { goal: DraftGoal; put: (goal: DraftGoal) => void }) {
+  const { maker: messages } = context.says;
   const { reading } = goal;
   const now = made?.now[reading];
-  if (now === undefined) return <p className="second">{tongue.says.bet.marking}</p>;
+  if (now === undefined) return <p className="second">{context.says.bet.marking}</p>;
   const to = goal.to === undefined ? now : goal.to;
-  const told = (value: ReadingValue): string => valueText(tongue, reading, value);
+  const format = (value: ReadingValue): string => readingValueText(context, reading, value);
   const choices = choicesOf(reading);
   return (
     <>
       {choices ? (
         <ChoiceField
-          label={says.compare}
-          options={[...new Set([...choices, now])].map((one) => [JSON.stringify(one), told(one)])}
+          label={messages.compare}
+          options={[...new Set([...choices, now])].map((one) => [JSON.stringify(one), format(one)])}
           value={JSON.stringify(to)}
           onChange={(value) => put({ ...goal, to: JSON.parse(value) as ReadingValue })}
         />
       ) : (
         <div className="maker-pair">
           <ChoiceField
-            label={says.compare}
-            options={Object.entries(says.compares)}
+            label={messages.compare}
+            options={Object.entries(messages.compares)}
             value={goal.is}
             onChange={(is) => put({ ...goal, is: is as DraftGoal['is'] })}
           />
           <label className="field">
-            {says.value}
+            {messages.value}
             <input
               type="number"
               value={typeof to === 'number' ? to : ''}
@@ -151,7 +151,7 @@ function Wanted({
           </label>
         </div>
       )}
-      <p className="second">{says.now({ value: told(now) })}</p>
+      <p className="second">{messages.now({ value: format(now) })}</p>
     </>
   );
 }

@@ -1,57 +1,74 @@
-/** A lesson made of the run on screen: a sentence under each act, bets, a task; then its link. */
+/**
+ * The lesson maker: turns the current run into a lesson with captions, predictions and an exercise, and gives its
+ * link.
+ */
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Lesson, LessonDraft } from '../../../engine/index.ts';
 import { LESSON_LIMITS } from '../../../store/lesson/form.ts';
 import { fragmentOf } from '../../../store/lesson/links.ts';
-import { draftOf, handsOf, makeLesson, subjectsOf } from '../../../store/lesson/maker.ts';
-import type { Hand, Made, Material } from '../../../store/lesson/maker.ts';
-import { loadProblems } from '../../../words/load-problems.ts';
-import { problemText } from '../../../words/problems.ts';
+import {
+  lessonDraftOf,
+  interventionGroups,
+  makeLesson,
+  subjectsOf,
+} from '../../../store/lesson/maker.ts';
+import type {
+  InterventionGroup,
+  MadeLesson,
+  LessonSourceRun,
+} from '../../../store/lesson/maker.ts';
+import { loadProblems } from '../../../i18n/load-problems.ts';
+import { problemText } from '../../../i18n/problems.ts';
 import { useActions, useApp, useShell } from '../../base/context.ts';
-import { useLate } from '../../base/late.ts';
+import { useLazy } from '../../base/lazy.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { saveFile } from '../../base/save-file.ts';
-import { deedText, titleOf, wantedText } from '../../told/lesson-text.ts';
-import { useLessonTongue, usePlayer } from './kit.ts';
-import type { Spoken } from './kit.ts';
+import { lessonActionText, titleOf, wantedText } from '../../text/lesson-text.ts';
+import { useLessonTextContext, usePlayer } from './kit.ts';
+import type { LessonTextProps } from './kit.ts';
 import { LessonLink } from './lesson-link.tsx';
-import { MakerActs } from './maker-acts.tsx';
-import { MakerTask, ReadingField, TextField } from './maker-fields.tsx';
-import type { Making } from './maker-fields.tsx';
+import { MakerInterventions } from './maker-interventions.tsx';
+import { MakerTask, ReadingField, MakerTextField } from './maker-fields.tsx';
+import type { LessonMakerProps } from './maker-fields.tsx';
 import './learn.css';
 
 export function MakerPanel() {
-  const tongue = useLessonTongue();
+  const context = useLessonTextContext();
   const { store } = useShell().app;
   const { holdFor } = useActions();
-  // The lesson is of the run as it stands now.
-  const [material, setMaterial] = useState<Material>(() => store.getState());
+  // Snapshot the run when the panel opens; the lesson is built from the snapshot.
+  const [material, setMaterial] = useState<LessonSourceRun>(() => store.getState());
   const isLesson = useApp((state) => state.lesson !== null);
   useEffect(() => {
     holdFor(true);
     return () => holdFor(false);
   }, [holdFor]);
-  if (!tongue) return null;
-  const { maker: says } = tongue.says;
+  if (!context) return null;
+  const { maker: text } = context.says;
   const isEmpty = material.run.interventions.length === 0;
   return (
-    <Panel title={says.title}>
-      {(isLesson || isEmpty) && <p>{isLesson ? says.inLesson : says.empty}</p>}
-      {!isLesson && <MakerActs tongue={tongue} material={material} onChange={setMaterial} />}
-      {!isLesson && !isEmpty && <Form tongue={tongue} material={material} />}
+    <Panel title={text.title}>
+      {(isLesson || isEmpty) && <p>{isLesson ? text.inLesson : text.empty}</p>}
+      {!isLesson && (
+        <MakerInterventions tongue={context} material={material} onChange={setMaterial} />
+      )}
+      {!isLesson && !isEmpty && <Form tongue={context} material={material} />}
     </Panel>
   );
 }
 
-function Form({ tongue, material }: Spoken & { readonly material: Material }) {
-  const { maker: says } = tongue.says;
+function Form({
+  tongue: context,
+  material,
+}: LessonTextProps & { readonly material: LessonSourceRun }) {
+  const { maker: text } = context.says;
   const { app } = useShell();
   const { open } = usePlayer();
-  const { language } = tongue;
-  const kept = draftOf(app, material.run);
-  const draft = useStore(kept);
-  const [last, setLast] = useState<{ of: LessonDraft; made: Made | null } | null>(null);
+  const { language } = context;
+  const draftStore = lessonDraftOf(app, material.run);
+  const draft = useStore(draftStore);
+  const [last, setLast] = useState<{ of: LessonDraft; made: MadeLesson | null } | null>(null);
   useEffect(() => {
     let isWanted = true;
     void makeLesson(open, material, draft, language)
@@ -61,43 +78,53 @@ function Form({ tongue, material }: Spoken & { readonly material: Material }) {
       isWanted = false;
     };
   }, [open, material, draft, language]);
-  const change = kept.setState;
-  const making = { tongue, material, draft, change, made: last?.made ?? null };
+  const change = draftStore.setState;
+  const makerProps = { tongue: context, material, draft, change, made: last?.made ?? null };
   return (
     <>
-      <TextField label={says.name} value={draft.title} onChange={(title) => change({ title })} />
-      <p className="second">{says.lead}</p>
-      {handsOf(material.run).map((hand, index) => (
-        <Act key={hand.at} {...making} hand={hand} number={index + 1} />
+      <MakerTextField
+        label={text.name}
+        value={draft.title}
+        onChange={(title) => change({ title })}
+      />
+      <p className="second">{text.lead}</p>
+      {interventionGroups(material.run).map((group, index) => (
+        <StepFields key={group.at} {...makerProps} hand={group} number={index + 1} />
       ))}
-      <MakerTask {...making} />
-      <TextField
-        label={says.closing}
+      <MakerTask {...makerProps} />
+      <MakerTextField
+        label={text.closing}
         value={draft.closing}
         onChange={(closing) => change({ closing })}
       />
-      <h3>{says.share}</h3>
+      <h3>{text.share}</h3>
       <div aria-busy={last?.of !== draft}>
-        {last && <Outcome tongue={tongue} made={last.made} />}
+        {last && <Outcome tongue={context} made={last.made} />}
       </div>
     </>
   );
 }
 
-function Act(props: Making & { readonly hand: Hand; readonly number: number }) {
-  const { tongue, material, draft, change, made, hand, number } = props;
-  const { maker: says } = tongue.says;
-  const { at } = hand;
+function StepFields(
+  props: LessonMakerProps & { readonly hand: InterventionGroup; readonly number: number },
+) {
+  const { tongue: context, material, draft, change, made, hand: group, number } = props;
+  const { maker: text } = context.says;
+  const { at } = group;
   const written = draft.acts[at] ?? { say: '', bet: null };
   const write = (news: Partial<typeof written>): void =>
     change({ acts: { ...draft.acts, [at]: { ...written, ...news } } });
   const { bet } = written;
-  const name = `${number}. ${hand.acts.map((act) => deedText(tongue, material.scenario, act)).join(' · ')}`;
+  const name = `${number}. ${group.acts.map((act) => lessonActionText(context, material.scenario, act)).join(' · ')}`;
   const subjects = subjectsOf(material, at);
   return (
     <section className="maker-act" aria-label={name}>
       <h3>{name}</h3>
-      <TextField label={says.sentence} value={written.say} onChange={(say) => write({ say })} />
+      <MakerTextField
+        label={text.sentence}
+        value={written.say}
+        onChange={(say) => write({ say })}
+      />
       <label className="choice">
         <input
           type="checkbox"
@@ -106,34 +133,34 @@ function Act(props: Making & { readonly hand: Hand; readonly number: number }) {
             write({ bet: bet ? null : { reading: subjects[0]!, ask: '', replies: {} } })
           }
         />
-        {says.askBefore}
+        {text.askBefore}
       </label>
       {bet && (
         <div className="maker-inner">
           <ReadingField
-            tongue={tongue}
-            label={says.about}
+            tongue={context}
+            label={text.about}
             names={subjects}
             value={bet.reading}
             onChange={(reading) => write({ bet: { ...bet, reading, replies: {} } })}
           />
-          <TextField
-            label={says.question}
+          <MakerTextField
+            label={text.question}
             value={bet.ask}
             onChange={(ask) => write({ bet: { ...bet, ask } })}
           />
-          <p className="second">{says.options}</p>
+          <p className="second">{text.options}</p>
           {made?.options[at]?.map(({ condition, id, isRight }) => {
-            const option = wantedText(tongue, condition);
+            const option = wantedText(context, condition);
             return (
               <div key={id}>
                 {isRight && (
                   <p>
-                    <b>{says.isRight({ option })}</b>
+                    <b>{text.isRight({ option })}</b>
                   </p>
                 )}
-                <TextField
-                  label={isRight ? says.why : says.reply({ option })}
+                <MakerTextField
+                  label={isRight ? text.why : text.reply({ option })}
                   value={bet.replies[id] ?? ''}
                   onChange={(reply) =>
                     write({ bet: { ...bet, replies: { ...bet.replies, [id]: reply } } })
@@ -148,24 +175,27 @@ function Act(props: Making & { readonly hand: Hand; readonly number: number }) {
   );
 }
 
-function Outcome({ tongue, made }: Spoken & { readonly made: Made | null }) {
-  const { maker: says, lesson } = tongue.says;
-  const problems = useLate(made?.lesson.ok === false ? loadProblems : null);
+function Outcome({
+  tongue: context,
+  made,
+}: LessonTextProps & { readonly made: MadeLesson | null }) {
+  const { maker: text, lesson } = context.says;
+  const problems = useLazy(made?.lesson.ok === false ? loadProblems : null);
   if (!made) return <p role="alert">{lesson.failed}</p>;
-  if (made.task !== 'sound') return <p role="alert">{says[made.task]}</p>;
-  if (made.lesson.ok) return <Ready tongue={tongue} lesson={made.lesson.value} />;
+  if (made.task !== 'sound') return <p role="alert">{text[made.task]}</p>;
+  if (made.lesson.ok) return <Ready tongue={context} lesson={made.lesson.value} />;
   const { problem } = made.lesson;
   return (
     <p role="alert">
       {problem.kind === 'too-large'
-        ? says.tooMany({ steps: LESSON_LIMITS.steps, acts: LESSON_LIMITS.acts })
+        ? text.tooMany({ steps: LESSON_LIMITS.steps, acts: LESSON_LIMITS.acts })
         : problems && problemText(problems, { ...problem, field: problem.path })}
     </p>
   );
 }
 
-function Ready({ tongue, lesson }: Spoken & { readonly lesson: Lesson }) {
-  const { maker: says } = tongue.says;
+function Ready({ tongue: context, lesson }: LessonTextProps & { readonly lesson: Lesson }) {
+  const { maker: text } = context.says;
   const player = usePlayer();
   const fragment = fragmentOf({ lesson, step: 0 });
   const save = (): void =>
@@ -175,14 +205,14 @@ function Ready({ tongue, lesson }: Spoken & { readonly lesson: Lesson }) {
     );
   return (
     <>
-      {fragment === '' && <p>{says.tooLong}</p>}
-      <LessonLink fragment={fragment} title={titleOf(tongue, lesson)} />
+      {fragment === '' && <p>{text.tooLong}</p>}
+      <LessonLink fragment={fragment} title={titleOf(context, lesson)} />
       <div className="panel-buttons learn-buttons">
         <button type="button" className="button quiet" onClick={() => player.tryOut(lesson)}>
-          {says.tryIt}
+          {text.tryIt}
         </button>
         <button type="button" className="button quiet" onClick={save}>
-          {says.save}
+          {text.save}
         </button>
       </div>
     </>

@@ -1,8 +1,8 @@
-import type { Panels } from '../record.ts';
+import type { PanelSources } from '../panel-types.ts';
 
 const all = () => import('./all.ts');
 
-export const panels: Panels = {
+export const panels: PanelSources = {
   learn: { fetch: async () => (await all()).LearnPanel },
   card: { fetch: async () => (await all()).CardPanel },
   intro: { fetch: async () => (await all()).IntroPanel },
@@ -10,6 +10,6 @@ export const panels: Panels = {
   interview: { fetch: async () => (await all()).InterviewPanel },
   parts: { fetch: async () => (await all()).PartsPanel },
   cells: { fetch: async () => (await all()).CellsPanel },
-  hall: { fetch: async () => (await import('./hall-panel.tsx')).HallPanel },
+  hall: { fetch: async () => (await import('./classroom-panel.tsx')).ClassroomPanel },
   maker: { fetch: async () => (await import('./maker-panel.tsx')).MakerPanel },
 };

@@ -1,20 +1,23 @@
-/** A scene's copies and cables for paper: lines and names, with the cables that are cut at its end dashed. */
+/** A printable map of a scene's replicas and links. Links that are cut at the scene's end are dashed. */
 import type { Scene } from '../../../engine/index.ts';
 import { scenarioOf } from '../../../store/lesson/form.ts';
-import { personName, placeName } from '../../../words/names.ts';
-import type { Spoken } from './kit.ts';
+import { personName, placeName } from '../../../i18n/names.ts';
+import type { LessonTextProps } from './kit.ts';
 
 const [WIDTH, HEIGHT] = [300, 220];
-/** Room for names around the outermost places. */
+/** Margins for the labels of the outermost sites. */
 const [SIDE, TOP] = [55, 22];
 
-/** Each axis fills the picture: it shows who is joined to whom, not how far. */
+/** A linear scale that stretches the values over the whole axis. The map shows connectivity, not distance. */
 function spread(values: readonly number[], from: number, to: number): (value: number) => number {
   const [least, most] = [Math.min(...values), Math.max(...values)];
   return (value) => from + (to - from) * (most > least ? (value - least) / (most - least) : 0.5);
 }
 
-export function PaperMap({ tongue: { words, says }, scene }: Spoken & { readonly scene: Scene }) {
+export function PaperMap({
+  tongue: { words, says: text },
+  scene,
+}: LessonTextProps & { readonly scene: Scene }) {
   const { sites, fibres, clients, timeline } = scenarioOf(scene.run);
   const x = spread(
     sites.map(({ lon }) => lon),
@@ -57,7 +60,7 @@ export function PaperMap({ tongue: { words, says }, scene }: Spoken & { readonly
           );
         })}
       </svg>
-      <figcaption>{says.handout.map}</figcaption>
+      <figcaption>{text.handout.map}</figcaption>
     </figure>
   );
 }

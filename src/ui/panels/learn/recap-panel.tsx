@@ -1,35 +1,35 @@
-/** The end of the beginner's path: what its lessons showed, and where to go from there. */
+/** The recap at the end of the beginner's path: the lessons' main points and where to go next. */
 import { BEGINNER_PATH, NUMBERED } from '../../../store/lesson/talks.ts';
 import { useActions } from '../../base/context.ts';
 import { Panel } from '../../base/panel/panel.tsx';
-import { titleOf } from '../../told/lesson-text.ts';
+import { titleOf } from '../../text/lesson-text.ts';
 import { Terms } from './card.tsx';
-import { useLessonTongue, usePlayer } from './kit.ts';
+import { useLessonTextContext, usePlayer } from './kit.ts';
 
 const NEXT = NUMBERED[BEGINNER_PATH.length]!;
 
 export function RecapPanel() {
-  const tongue = useLessonTongue();
+  const context = useLessonTextContext();
   const player = usePlayer();
   const actions = useActions();
-  if (!tongue) return null;
-  const { recap: says, lesson } = tongue.says;
+  if (!context) return null;
+  const { recap: text, lesson } = context.says;
   return (
-    <Panel title={says.title}>
+    <Panel title={text.title}>
       <div className="learn-card">
-        <p>{says.lead}</p>
-        <Terms terms={says.points} />
+        <p>{text.lead}</p>
+        <Terms terms={text.points} />
       </div>
       <div className="panel-buttons learn-buttons learn-onward">
         <button type="button" className="button" onClick={() => actions.openPanel('interview')}>
-          {says.interview}
+          {text.interview}
         </button>
         <button
           type="button"
           className="button quiet"
           onClick={() => player.start({ lesson: NEXT, step: 0 })}
         >
-          {lesson.next}: {titleOf(tongue, NEXT)}
+          {lesson.next}: {titleOf(context, NEXT)}
         </button>
       </div>
     </Panel>

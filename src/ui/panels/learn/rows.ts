@@ -1,4 +1,4 @@
-import type { Rows } from '../record.ts';
+import type { PanelMenuRows } from '../panel-types.ts';
 
 export const rows = {
   learn: {
@@ -23,4 +23,4 @@ export const rows = {
       hi: { title: 'इसके साथ सवाल पूछिए', means: 'इस रन पर सवाल या काम, लिंक के रूप में' },
     },
   },
-} satisfies Rows;
+} satisfies PanelMenuRows;

@@ -1,13 +1,13 @@
-/** Met or not, as a shape and for the ear. */
-import { Mark } from '../../base/icons/icons.tsx';
+/** An icon for whether a condition is met, with an optional screen-reader label. */
+import { OutcomeMark } from '../../base/icons/icons.tsx';
 import './tick.css';
 
-/** `wrong`: not merely open, but failed. Without a `label` the words beside it say the same. */
+/** `wrong` means failed, while `open` means not met yet. Omit `label` if the adjacent text says the same. */
 export function Tick(props: { readonly is: 'met' | 'open' | 'wrong'; readonly label?: string }) {
   const { is, label } = props;
   return (
     <span className="tick" data-is={is}>
-      {is !== 'open' && <Mark kind={is === 'met' ? 'paid' : 'failed'} />}
+      {is !== 'open' && <OutcomeMark kind={is === 'met' ? 'paid' : 'failed'} />}
       {label !== undefined && <span className="sr-only">{label}: </span>}
     </span>
   );

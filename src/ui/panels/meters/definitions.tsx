@@ -1,21 +1,21 @@
-/** Availability by place and by the theorem's three definitions; how fresh the latest answers were. */
+/** Availability per site and by the three formal definitions, and the freshness of recent reads. */
 import { Fragment } from 'react';
 import type { OperationRecord } from '../../../engine/index.ts';
 import { markedIds } from '../../../store/run/marked.ts';
-import type { Slice } from '../../../store/state/state.ts';
-import { placeName } from '../../../words/names.ts';
+import type { RunSummary } from '../../../store/state/state.ts';
+import { placeName } from '../../../i18n/names.ts';
 import { useActions } from '../../base/context.ts';
-import { Behind } from './behind.tsx';
+import { OperationsLink } from './operations-link.tsx';
 import { Heading } from './drawer-parts.tsx';
 import { idsOf } from './ids.ts';
-import type { Part } from './numbers.tsx';
+import type { MetricsSectionProps } from './numbers.tsx';
 
-/** From the strongest to the weakest. */
+/** The availability definitions, from strongest to weakest. */
 const FORMAL = ['total', 'sticky', 'majority'] as const;
-/** How far back the engine's freshness looks. */
-const LATE = 10_000_000;
+/** The engine's freshness window, in microseconds. */
+const FRESHNESS_WINDOW = 10_000_000;
 
-export function Availabilities({ all: { words, scenario }, meters, slice }: Part) {
+export function Availabilities({ all: { words, scenario }, meters, slice }: MetricsSectionProps) {
   const actions = useActions();
   const { since, byPlace } = slice.periods.at(-1)!;
   const open = (place: number): void => {
@@ -48,13 +48,13 @@ export function Availabilities({ all: { words, scenario }, meters, slice }: Part
             <Fragment key={definition}>
               <dt>{meters.definitions[definition]}</dt>
               <dd>
-                <Behind
+                <OperationsLink
                   n={closed}
                   ids={() => markedIds(slice, definition)}
                   otherwise={meters.notTried}
                 >
                   {meters.holds({ answered, of: closed })}
-                </Behind>
+                </OperationsLink>
               </dd>
             </Fragment>
           );
@@ -64,39 +64,43 @@ export function Availabilities({ all: { words, scenario }, meters, slice }: Part
   );
 }
 
-/** What the freshness counts: answers that told what they saw, a payment that was declined too. */
-function readsOfLate({ operations, time }: Slice): readonly OperationRecord[] {
+/** The operations that count towards freshness: recent reads and declined payments that reported a value. */
+function recentReads({ operations, time }: RunSummary): readonly OperationRecord[] {
   return operations.filter(
     ({ op, outcome, seen, finishedAt }) =>
       seen !== undefined &&
-      finishedAt > time - LATE &&
+      finishedAt > time - FRESHNESS_WINDOW &&
       (outcome === 'declined' || (outcome === 'ok' && op.f === 'read')),
   );
 }
 
-/** The answers that revealed a violation since the replicas agreed, or since the mode changed. */
-function blamedSince({ violations, epoch }: Slice): readonly number[] {
+/** The operations that revealed a violation since the replicas last converged or the mode changed. */
+function blamedSince({ violations, epoch }: RunSummary): readonly number[] {
   const own = violations.filter(({ inherited }) => !inherited);
   return own.slice(own.length - epoch.violations).map(({ blame }) => blame);
 }
 
-export function Freshness({ meters, slice }: Part) {
+export function FreshnessSection({ meters, slice }: MetricsSectionProps) {
   const { freshness, epoch } = slice;
   const sinceAgreed = meters.sinceAgreed({ ...epoch, contradictions: epoch.violations });
   return (
     <>
       {freshness.reads > 0 && (
         <p>
-          <Behind n={freshness.reads} ids={() => idsOf(readsOfLate(slice))}>
+          <OperationsLink n={freshness.reads} ids={() => idsOf(recentReads(slice))}>
             {meters.fresh({ fresh: freshness.fresh, of: freshness.reads })}
-          </Behind>
+          </OperationsLink>
         </p>
       )}
       {epoch.since > 0 && (
         <p>
-          <Behind n={epoch.violations} ids={() => blamedSince(slice)} otherwise={sinceAgreed}>
+          <OperationsLink
+            n={epoch.violations}
+            ids={() => blamedSince(slice)}
+            otherwise={sinceAgreed}
+          >
             {sinceAgreed}
-          </Behind>
+          </OperationsLink>
         </p>
       )}
     </>

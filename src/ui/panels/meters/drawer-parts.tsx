@@ -1,4 +1,4 @@
-/** A heading that has the field's term first, and plain words as its gloss. */
+/** A heading with the technical term first and a plain-language gloss in parentheses. */
 import type { ReactNode } from 'react';
 
 export function Heading({

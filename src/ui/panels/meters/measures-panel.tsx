@@ -1,43 +1,46 @@
-/** The measures beyond the dashboard's: availability by place and by definition, staleness, divergence, messages. */
+/** The metrics panel: availability per site and definition, staleness, divergence and messages. */
 import { useMemo, useState } from 'react';
-import { loadMeters } from '../../../words/load-meters.ts';
-import type { MeterMessages } from '../../../words/load-meters.ts';
-import { usePanelPart } from '../../base/late.ts';
+import { loadMeters } from '../../../i18n/load-meters.ts';
+import type { MeterMessages } from '../../../i18n/load-meters.ts';
+import { usePanelChunk } from '../../base/lazy.ts';
 import { bandsOf } from '../charts/bands.ts';
 import { closedByColumn, columnsOf } from '../charts/buckets.ts';
-import { ApartChart, MessagesChart } from '../charts/charts.tsx';
-import type { Shared } from '../charts/frame.tsx';
+import { DivergenceChart, MessagesChart } from '../charts/charts.tsx';
+import type { SharedChartState } from '../charts/frame.tsx';
 import { Panel } from '../../base/panel/panel.tsx';
-import { useWords } from '../../base/context.ts';
-import { caseOf } from '../../told/evidence.ts';
-import { AboutSight, AllServices } from '../sight-told.tsx';
-import { Apart, Healed, Hints } from './copies.tsx';
-import { Availabilities, Freshness } from './definitions.tsx';
-import { Sold } from './sold.tsx';
-import { Latency, Lost, Messages, Stale } from './numbers.tsx';
-import { useDrawer } from './use-drawer.ts';
+import { useMessages } from '../../base/context.ts';
+import { evidenceContext } from '../../text/evidence.ts';
+import { FocusNote, AllServices } from '../focus-notes.tsx';
+import { DivergenceSection, ConvergenceSection, HintsSection } from './replicas.tsx';
+import { Availabilities, FreshnessSection } from './definitions.tsx';
+import { OversoldSection } from './sold.tsx';
+import { LatencySection, Lost, MessagesSection, Stale } from './numbers.tsx';
+import { useThrottledRun } from './use-throttled-run.ts';
 import '../../base/panel/inside.css';
 import './drawers.css';
 
 export function MeasuresPanel() {
-  const meters = usePanelPart(loadMeters);
+  const meters = usePanelChunk(loadMeters);
   return meters && <Measures meters={meters} />;
 }
 
 function Measures({ meters }: { readonly meters: MeterMessages }) {
-  const words = useWords();
-  const { scenario, slice, run } = useDrawer();
+  const words = useMessages();
+  const { scenario, slice, run } = useThrottledRun();
   const { operations, time, violations } = slice;
-  const all = useMemo(() => caseOf(words, scenario, operations), [words, scenario, operations]);
+  const all = useMemo(
+    () => evidenceContext(words, scenario, operations),
+    [words, scenario, operations],
+  );
   const [read, setRead] = useState<number | null>(null);
-  const shared = useMemo((): Shared => {
+  const shared = useMemo((): SharedChartState => {
     const columns = columnsOf(time);
     return {
       meters,
       columns,
       bands: bandsOf(scenario, run, time),
       clashes: violations.map((violation) => violation.time),
-      // A run that was shortened has fewer columns than the one that was read.
+      // Drop a selected column that no longer exists because the run was shortened.
       read: read !== null && read < columns.begun ? read : null,
       onRead: setRead,
       operations: closedByColumn(columns, operations),
@@ -47,19 +50,19 @@ function Measures({ meters }: { readonly meters: MeterMessages }) {
   return (
     <Panel title={meters.title}>
       <p className="second">{meters.means}</p>
-      <AboutSight />
+      <FocusNote />
       <Availabilities {...part} />
-      <Latency {...part} />
+      <LatencySection {...part} />
       <Stale {...part} />
-      <Freshness {...part} />
-      <Apart {...part} />
+      <FreshnessSection {...part} />
+      <DivergenceSection {...part} />
       <AllServices />
-      <ApartChart shared={shared} samples={slice.meters.samples} />
-      <Hints {...part} />
-      <Healed meters={meters} slice={slice} scenario={scenario} run={run} />
-      <Sold />
+      <DivergenceChart shared={shared} samples={slice.meters.samples} />
+      <HintsSection {...part} />
+      <ConvergenceSection meters={meters} slice={slice} scenario={scenario} run={run} />
+      <OversoldSection />
       <Lost {...part} />
-      <Messages {...part} />
+      <MessagesSection {...part} />
       <MessagesChart shared={shared} samples={slice.meters.samples} />
     </Panel>
   );

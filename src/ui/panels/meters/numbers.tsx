@@ -1,25 +1,25 @@
-/** Numbers counted as operations end: waiting times, old answers, lost payments, messages. */
+/** The metrics computed from finished operations: latency, stale reads, lost writes and messages. */
 import type { ReactNode } from 'react';
 import type { OperationRecord } from '../../../engine/index.ts';
-import type { Slice } from '../../../store/state/state.ts';
-import { count, duration } from '../../../words/format.ts';
-import type { MeterMessages } from '../../../words/load-meters.ts';
-import { sights } from '../../../store/run/looked.ts';
+import type { RunSummary } from '../../../store/state/state.ts';
+import { count, duration } from '../../../i18n/format.ts';
+import type { MeterMessages } from '../../../i18n/load-meters.ts';
+import { focusOptions } from '../../../store/run/focus.ts';
 import { useApp } from '../../base/context.ts';
 import { RowTable } from '../../base/facts.tsx';
-import { amountAsked } from '../../told/phone-text.ts';
-import { answersOf, clientName } from '../../told/evidence.ts';
-import type { Case } from '../../told/evidence.ts';
-import { AllServices } from '../sight-told.tsx';
-import { Behind } from './behind.tsx';
+import { amountAsked } from '../../text/phone-text.ts';
+import { operationsWithReplies, clientName } from '../../text/evidence.ts';
+import type { EvidenceContext } from '../../text/evidence.ts';
+import { AllServices } from '../focus-notes.tsx';
+import { OperationsLink } from './operations-link.tsx';
 import { Heading } from './drawer-parts.tsx';
 import { markedIds } from '../../../store/run/marked.ts';
 import { idsOf } from './ids.ts';
 
-export interface Part {
-  readonly all: Case;
+export interface MetricsSectionProps {
+  readonly all: EvidenceContext;
   readonly meters: MeterMessages;
-  readonly slice: Slice;
+  readonly slice: RunSummary;
 }
 
 const STALE_LISTED = 5;
@@ -27,8 +27,8 @@ const LOST_LISTED = 8;
 
 const tookOf = (one: OperationRecord): number => one.finishedAt - one.invokedAt;
 
-/** Each time opens the operations that took as long or longer. */
-export function Latency({ meters, slice }: Part) {
+/** The latency table. Each value opens the operations that took at least that long. */
+export function LatencySection({ meters, slice }: MetricsSectionProps) {
   const found = (kind: 'read' | 'write', least: number): readonly number[] =>
     idsOf(
       slice.operations.filter(
@@ -42,10 +42,10 @@ export function Latency({ meters, slice }: Part) {
     least === null ? (
       meters.noneYet
     ) : (
-      <Behind n={1} ids={() => found(kind, least)}>
+      <OperationsLink n={1} ids={() => found(kind, least)}>
         <span aria-hidden="true">{duration(least)}</span>
         <span className="sr-only">{meters.slower({ kind: meters[NAMES[kind]], from: least })}</span>
-      </Behind>
+      </OperationsLink>
     );
   const declined = slice.operations.filter(({ outcome }) => outcome === 'declined').length;
   return (
@@ -60,9 +60,9 @@ export function Latency({ meters, slice }: Part) {
             id: kind,
             cells: [
               meters[NAMES[kind]],
-              <Behind key="many" n={n} ids={() => found(kind, 0)} otherwise={count(0)}>
+              <OperationsLink key="many" n={n} ids={() => found(kind, 0)} otherwise={count(0)}>
                 {count(n)}
-              </Behind>,
+              </OperationsLink>,
               cell(kind, p50),
               cell(kind, p99),
               cell(kind, max),
@@ -78,7 +78,7 @@ export function Latency({ meters, slice }: Part) {
 const KINDS = ['read', 'write'] as const;
 const NAMES = { read: 'check', write: 'payment' } as const;
 
-export function Stale({ all, meters, slice }: Part) {
+export function Stale({ all, meters, slice }: MetricsSectionProps) {
   const { reads, worstK, worstT, latest } = slice.meters.stale;
   const listed = latest
     .slice(-STALE_LISTED)
@@ -95,9 +95,9 @@ export function Stale({ all, meters, slice }: Part) {
       ) : (
         <>
           <p>
-            <Behind n={reads} ids={() => markedIds(slice, 'stale')}>
+            <OperationsLink n={reads} ids={() => markedIds(slice, 'stale')}>
               {meters.staleCount({ n: reads })}
-            </Behind>
+            </OperationsLink>
           </p>
           <p>{meters.staleWorst({ behind: worstT, versions: worstK })}</p>
           <RowTable
@@ -109,9 +109,9 @@ export function Stale({ all, meters, slice }: Part) {
                 clientName(all, one),
                 duration(t),
                 count(k),
-                <Behind key="at" n={1} ids={() => [one.id]}>
+                <OperationsLink key="at" n={1} ids={() => [one.id]}>
                   {meters.moment({ at: one.invokedAt })}
-                </Behind>,
+                </OperationsLink>,
               ],
             }))}
           />
@@ -121,8 +121,8 @@ export function Stale({ all, meters, slice }: Part) {
   );
 }
 
-/** By name, each with its cause. */
-export function Lost({ all, meters, slice }: Part) {
+/** Lists the lost writes, each with its client and cause. */
+export function Lost({ all, meters, slice }: MetricsSectionProps) {
   const lost = slice.lostWrites.flatMap((write) => {
     const writer = all.operations.get(write.version);
     return writer ? [{ write, writer }] : [];
@@ -139,7 +139,7 @@ export function Lost({ all, meters, slice }: Part) {
             .toReversed()
             .map(({ write, writer }) => (
               <li key={write.version}>
-                <Behind
+                <OperationsLink
                   n={1}
                   ids={() =>
                     [write.version, write.replacedBy].filter((id) => all.operations.has(id))
@@ -150,26 +150,26 @@ export function Lost({ all, meters, slice }: Part) {
                     amount: amountAsked(writer),
                     at: writer.finishedAt,
                   })}
-                </Behind>{' '}
+                </OperationsLink>{' '}
                 <small>{meters.lostCause[write.cause]}</small>
               </li>
             ))}
         </ul>
       )}
       {lost.length > LOST_LISTED && (
-        <Behind n={lost.length} ids={() => lost.map(({ writer }) => writer.id)}>
+        <OperationsLink n={lost.length} ids={() => lost.map(({ writer }) => writer.id)}>
           {meters.show({ n: lost.length })}
-        </Behind>
+        </OperationsLink>
       )}
     </>
   );
 }
 
-export function Messages({ meters, slice }: Part) {
+export function MessagesSection({ meters, slice }: MetricsSectionProps) {
   const { sent, serving, answered } = slice.meters.traffic;
-  const ids = (): readonly number[] => idsOf(answersOf(slice.operations));
-  // Of several services together nobody has a list.
-  const listed = useApp(({ scenario }) => (sights(scenario).length > 1 ? 0 : answered));
+  const ids = (): readonly number[] => idsOf(operationsWithReplies(slice.operations));
+  // With several services the count covers all of them, and no combined operation list exists to open.
+  const listed = useApp(({ scenario }) => (focusOptions(scenario).length > 1 ? 0 : answered));
   const each = (messages: number): string => (messages / answered).toFixed(1);
   const sentAll = meters.messagesAll({ n: sent, of: answered, each: each(sent) });
   const sentForThem = meters.messagesServing({ n: serving, each: each(serving) });
@@ -182,14 +182,14 @@ export function Messages({ meters, slice }: Part) {
       ) : (
         <>
           <p>
-            <Behind n={listed} ids={ids} otherwise={sentAll}>
+            <OperationsLink n={listed} ids={ids} otherwise={sentAll}>
               {sentAll}
-            </Behind>
+            </OperationsLink>
           </p>
           <p>
-            <Behind n={listed} ids={ids} otherwise={sentForThem}>
+            <OperationsLink n={listed} ids={ids} otherwise={sentForThem}>
               {sentForThem}
-            </Behind>
+            </OperationsLink>
           </p>
           <p className="second">{meters.messagesRest}</p>
         </>

@@ -1,4 +1,4 @@
-import type { Rows } from '../record.ts';
+import type { PanelMenuRows } from '../panel-types.ts';
 
 export const rows = {
   measures: {
@@ -16,4 +16,4 @@ export const rows = {
       hi: { title: 'Metrics', means: 'Latency, stale reads, lost writes और मैसेज' },
     },
   },
-} satisfies Rows;
+} satisfies PanelMenuRows;

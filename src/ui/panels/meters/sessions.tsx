@@ -1,42 +1,42 @@
 /**
- * The four session guarantees, phone by phone. Never inside a phone's frame: its owner cannot know.
- * What was never put to the test is said to be so, and is not called held.
+ * The four session guarantees for each client. They are not shown on the phone itself, since a client cannot know
+ * them. An untested guarantee is reported as untested, not as held.
  */
 import { useEffect, useMemo, useRef } from 'react';
 import type { SessionStatus } from '../../../engine/index.ts';
 import type { Phone } from '../../../store/state/state.ts';
-import { loadMeters } from '../../../words/load-meters.ts';
-import type { MeterMessages } from '../../../words/load-meters.ts';
-import { personName } from '../../../words/names.ts';
-import { useShell, useWords } from '../../base/context.ts';
-import { usePanelPart } from '../../base/late.ts';
-import { caseOf, clientName } from '../../told/evidence.ts';
-import type { Case } from '../../told/evidence.ts';
-import { Behind } from './behind.tsx';
+import { loadMeters } from '../../../i18n/load-meters.ts';
+import type { MeterMessages } from '../../../i18n/load-meters.ts';
+import { personName } from '../../../i18n/names.ts';
+import { useShell, useMessages } from '../../base/context.ts';
+import { usePanelChunk } from '../../base/lazy.ts';
+import { evidenceContext, clientName } from '../../text/evidence.ts';
+import type { EvidenceContext } from '../../text/evidence.ts';
+import { OperationsLink } from './operations-link.tsx';
 import { Heading } from './drawer-parts.tsx';
-import { useDrawer } from './use-drawer.ts';
+import { useThrottledRun } from './use-throttled-run.ts';
 import './drawers.css';
 
-export const GUARANTEES = [
+export const DISPLAYED_GUARANTEES = [
   'read-your-writes',
   'monotonic-reads',
   'monotonic-writes',
   'writes-follow-reads',
 ] as const satisfies readonly (keyof SessionStatus)[];
 
-type Guarantee = (typeof GUARANTEES)[number];
+type Guarantee = (typeof DISPLAYED_GUARANTEES)[number];
 type Status = SessionStatus[Guarantee];
 type Standing = 'held' | 'broken' | 'vacuous' | 'unknown';
 
-/** How the page paints it: as the checker's own verdict has it. */
-export function standingOf({ violations, checked, undecided }: Status): Standing {
+/** The displayed status of a session guarantee, matching the checker's verdict. */
+export function sessionStatusOf({ violations, checked, undecided }: Status): Standing {
   if (violations > 0) return 'broken';
   if (checked === 0) return 'vacuous';
   return undecided > 0 ? 'unknown' : 'held';
 }
 
-/** Somebody came from a phone's note: its promises are what they asked for. */
-function useAskedFor() {
+/** Scrolls to and focuses this section if the user came from a phone's violated-guarantee warning. */
+function useFocusIfRequested() {
   const { screen } = useShell();
   const place = useRef<HTMLElement>(null);
   useEffect(() => {
@@ -49,16 +49,19 @@ function useAskedFor() {
 }
 
 export function Sessions() {
-  const meters = usePanelPart(loadMeters);
+  const meters = usePanelChunk(loadMeters);
   return meters && <Phones meters={meters} />;
 }
 
 function Phones({ meters }: { readonly meters: MeterMessages }) {
-  const words = useWords();
-  const { scenario, slice } = useDrawer();
+  const words = useMessages();
+  const { scenario, slice } = useThrottledRun();
   const { operations, phones } = slice;
-  const all = useMemo(() => caseOf(words, scenario, operations), [words, scenario, operations]);
-  const place = useAskedFor();
+  const all = useMemo(
+    () => evidenceContext(words, scenario, operations),
+    [words, scenario, operations],
+  );
+  const place = useFocusIfRequested();
   if (phones.length === 0) return null;
   return (
     <section ref={place} tabIndex={-1} aria-label={meters.sessionsTerm}>
@@ -76,11 +79,11 @@ function PhoneSession({
   meters,
   phone,
 }: {
-  readonly all: Case;
+  readonly all: EvidenceContext;
   readonly meters: MeterMessages;
   readonly phone: Phone;
 }) {
-  const words = useWords();
+  const words = useMessages();
   const who = personName(words, phone.client);
   const answers = [...all.operations.values()].filter(
     (one) =>
@@ -98,15 +101,15 @@ function PhoneSession({
           </tr>
         </thead>
         <tbody>
-          {GUARANTEES.map((guarantee) => {
+          {DISPLAYED_GUARANTEES.map((guarantee) => {
             const status = phone.session[guarantee];
-            const { says, term } = meters.guarantees[guarantee];
+            const { says: text, term } = meters.guarantees[guarantee];
             return (
               <tr key={guarantee}>
                 <th scope="row">
-                  {term} <small>({says})</small>
+                  {term} <small>({text})</small>
                 </th>
-                <td className={`standing standing-${standingOf(status)}`}>
+                <td className={`standing standing-${sessionStatusOf(status)}`}>
                   {standingText(meters, status)}
                   <Evidence all={all} meters={meters} who={who} status={status} />
                 </td>
@@ -115,9 +118,9 @@ function PhoneSession({
           })}
         </tbody>
       </table>
-      <Behind n={answers.length} ids={() => answers.map(({ id }) => id)}>
+      <OperationsLink n={answers.length} ids={() => answers.map(({ id }) => id)}>
         {meters.answersOf({ who, n: answers.length })}
-      </Behind>
+      </OperationsLink>
     </div>
   );
 }
@@ -128,14 +131,14 @@ function standingText(meters: MeterMessages, status: Status): string {
   return checked === 0 ? meters.vacuous : meters.held({ held: checked - undecided, of: checked });
 }
 
-/** The first answer that broke it, and the operations that it is held against. */
+/** The first operation that violated the guarantee, and the operations that it conflicts with. */
 function Evidence({
   all,
   meters,
   who,
   status,
 }: {
-  readonly all: Case;
+  readonly all: EvidenceContext;
   readonly meters: MeterMessages;
   readonly who: string;
   readonly status: Status;
@@ -155,9 +158,9 @@ function Evidence({
         shown: shown == null ? meters.nothing : all.words.outcome.sees({ sees: shown }),
         other: other ? clientName(all, other) : who,
       })}{' '}
-      <Behind n={ids.length} ids={() => ids}>
+      <OperationsLink n={ids.length} ids={() => ids}>
         {meters.show({ n: ids.length })}
-      </Behind>
+      </OperationsLink>
     </small>
   );
 }

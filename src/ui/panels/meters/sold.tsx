@@ -1,18 +1,18 @@
-/** Of what can run out: whether more was promised than there was. */
-import { loadProof } from '../../../words/load-proof.ts';
+/** For limited stock, shows whether more was sold than existed. */
+import { loadProof } from '../../../i18n/load-proof.ts';
 import { useApp } from '../../base/context.ts';
-import { useLate } from '../../base/late.ts';
+import { useLazy } from '../../base/lazy.ts';
 import { Stock } from '../../proof/merged-run.tsx';
 import { Heading } from './drawer-parts.tsx';
 
-export function Sold() {
+export function OversoldSection() {
   const isStock = useApp(({ slice }) => slice.sold !== null);
-  const says = useLate(isStock ? loadProof : null);
-  if (!isStock || !says) return null;
+  const text = useLazy(isStock ? loadProof : null);
+  if (!isStock || !text) return null;
   return (
     <>
-      <Heading>{says.merged.stock}</Heading>
-      <Stock says={says} />
+      <Heading>{text.merged.stock}</Heading>
+      <Stock says={text} />
     </>
   );
 }

@@ -1,24 +1,29 @@
-/** The model card: what is really executed, by whose rules, with which delays, and what is left out. */
+/** The model card: what is simulated, which specification it follows, the delays used and what is omitted. */
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
-import type { ModelCard, OperationRecord, ServiceModel, Span } from '../../../engine/index.ts';
-import { modelCard } from '../../../store/run/model-card.ts';
-import { duration, span } from '../../../words/format.ts';
-import type { InsideMessages } from '../../../words/load-inside.ts';
+import type {
+  ModelCard,
+  OperationRecord,
+  ServiceModel,
+  DelayRange,
+} from '../../../engine/index.ts';
+import { scenarioModelCard } from '../../../store/run/model-card.ts';
+import { duration, span } from '../../../i18n/format.ts';
+import type { InsideMessages } from '../../../i18n/load-inside.ts';
 import { FactTable, RowTable } from '../../base/facts.tsx';
-import type { InsideView } from '../inside.tsx';
+import type { InternalsPanelProps } from '../internals-panel.tsx';
 import { Panel } from '../../base/panel/panel.tsx';
-import { useApp, useWords } from '../../base/context.ts';
-import { ON_SCREEN } from '../../protocols/index.ts';
-import { AsShipped } from './as-shipped.tsx';
+import { useApp, useMessages } from '../../base/context.ts';
+import { PROTOCOL_UI } from '../../protocols/index.ts';
+import { UpstreamDefaultsSection } from './upstream-defaults.tsx';
 import '../../base/panel/inside.css';
 import './model-card.css';
 
-export function ModelCardPanel({ inside }: InsideView) {
+export function ModelCardPanel({ inside }: InternalsPanelProps) {
   const [scenario, operations] = useApp(
     useShallow((state) => [state.scenario, state.slice.operations]),
   );
-  const card = useMemo(() => modelCard(scenario), [scenario]);
+  const card = useMemo(() => scenarioModelCard(scenario), [scenario]);
   const words = inside.modelCard;
   const left = [
     ...(card.disk ? [] : [words.left.disk]),
@@ -34,7 +39,7 @@ export function ModelCardPanel({ inside }: InsideView) {
       <p className="second">
         {words.scenario}: <b>{scenario.name}</b>
       </p>
-      <AsShipped inside={inside} />
+      <UpstreamDefaultsSection inside={inside} />
       {card.services.map((service) => (
         <Service key={service.id} inside={inside} service={service} />
       ))}
@@ -59,8 +64,8 @@ function Service({
   readonly service: ServiceModel;
 }) {
   const words = inside.modelCard;
-  const { rules } = useWords();
-  const { whatRuns, facts } = ON_SCREEN[service.protocol]!;
+  const { rules } = useMessages();
+  const { whatRuns, facts } = PROTOCOL_UI[service.protocol]!;
   const runs = whatRuns(inside, service);
   return (
     <section className="model-service">
@@ -94,15 +99,15 @@ function Points({ points }: { readonly points: readonly string[] }) {
   );
 }
 
-/** The middle one of the answered operations' times at the client edge, or null. */
-function middleOf(operations: readonly OperationRecord[]): number | null {
+/** The median client-side latency of the operations, or null if there are none. */
+function medianLatency(operations: readonly OperationRecord[]): number | null {
   const times = operations
     .map(({ invokedAt, finishedAt }) => finishedAt - invokedAt)
     .toSorted((a, b) => a - b);
   return times[Math.floor((times.length - 1) / 2)] ?? null;
 }
 
-/** Each delay with where it comes from; the last two are measured in the run on screen. */
+/** One row per delay, with its source. The last two are measured in the current run. */
 function delayRows(
   { modelCard: words }: InsideMessages,
   card: ModelCard,
@@ -110,11 +115,11 @@ function delayRows(
 ) {
   const { rows, sources } = words;
   const given = card.fromEpisode ? sources.modelled : sources.scenario;
-  const spanText = (one: Span | null): string =>
+  const spanText = (one: DelayRange | null): string =>
     one === null ? words.none : span(one.least, one.most);
   const answered = operations.filter(({ outcome }) => outcome === 'ok');
   const measured = (reads: boolean): string => {
-    const middle = middleOf(answered.filter(({ op }) => (op.f === 'read') === reads));
+    const middle = medianLatency(answered.filter(({ op }) => (op.f === 'read') === reads));
     return middle === null ? words.notYet : duration(middle);
   };
   const table: readonly (readonly [string, string, string])[] = [

@@ -1,6 +1,6 @@
-import { inside } from '../inside.tsx';
-import type { Panels } from '../record.ts';
+import { internalsPanel } from '../internals-panel.tsx';
+import type { PanelSources } from '../panel-types.ts';
 
-export const panels: Panels = {
-  model: inside(async () => (await import('./model-card-panel.tsx')).ModelCardPanel),
+export const panels: PanelSources = {
+  model: internalsPanel(async () => (await import('./model-card-panel.tsx')).ModelCardPanel),
 };

@@ -1,4 +1,4 @@
-import type { Rows } from '../record.ts';
+import type { PanelMenuRows } from '../panel-types.ts';
 
 export const rows = {
   model: {
@@ -15,4 +15,4 @@ export const rows = {
       hi: { title: 'मॉडल और उसकी सीमाएँ', means: 'प्रोटोकॉल, स्रोत, टाइम-आउट, और क्या छोड़ा गया' },
     },
   },
-} satisfies Rows;
+} satisfies PanelMenuRows;

@@ -1,15 +1,15 @@
-/** The rows of one place in the menu, in the order of the store's list. */
+/** The rows of one menu section, in the order of the store's panel list. */
 import type { ReactNode } from 'react';
 import { PANELS } from '../../../store/state/panels.ts';
 import type { Panel } from '../../../store/state/state.ts';
 import { PanelRow, ROWS } from '../panel-row.tsx';
-import type { Row } from '../record.ts';
+import type { PanelMenuRow } from '../panel-types.ts';
 
 const PANEL_IDS = Object.keys(PANELS) as Panel[];
 
 export function MenuRows(props: {
-  readonly place: NonNullable<Row['place']>;
-  /** Those that stand elsewhere already. */
+  readonly place: NonNullable<PanelMenuRow['place']>;
+  /** Panels to omit because they are already listed elsewhere. */
   readonly without?: readonly Panel[];
 }) {
   return PANEL_IDS.map((panel) => {
@@ -19,8 +19,8 @@ export function MenuRows(props: {
   });
 }
 
-/** What opens no panel but does something on the page, which is then to be seen. */
-export function DeedRow(props: {
+/** A menu row that performs an action on the page instead of opening a panel. */
+export function ActionRow(props: {
   readonly name: ReactNode;
   readonly means?: string;
   readonly onPress: () => void;

@@ -1,19 +1,22 @@
-/** More: every panel that is no destination, one press away, under headings. What was used last comes first. */
+/**
+ * The More menu: all panels except the navigation destinations, grouped under headings, with recently used ones
+ * first.
+ */
 import type { ReactNode } from 'react';
 import type { Panel as PanelId } from '../../../store/state/state.ts';
-import { useActions, useApp, useScreen, useShell, useWords } from '../../base/context.ts';
+import { useActions, useApp, useScreen, useShell, useMessages } from '../../base/context.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { PanelRow, ROWS } from '../panel-row.tsx';
 import { usePanelWords } from '../panel-words.tsx';
-import { enterRoom } from '../room/room.ts';
-import { isRemembered } from '../used.ts';
-import { DeedRow, MenuRows } from './menu-rows.tsx';
-import { Settings } from './settings.tsx';
+import { enterPresenterView } from '../presenter/presenter.ts';
+import { isRemembered } from '../recent-panels.ts';
+import { ActionRow, MenuRows } from './menu-rows.tsx';
+import { PageSettings } from './settings.tsx';
 import './more.css';
 
 const GROUPS = ['change', 'look', 'test'] as const;
 
-/** What was stored may be older than this page: a panel that went has no row. */
+/** Parses the stored recently-used list, dropping panels that no longer exist in this version. */
 const usedNow = (stored: string): readonly PanelId[] =>
   (stored.split(' ') as PanelId[]).filter((panel) => {
     const row = Object.hasOwn(ROWS, panel) && ROWS[panel];
@@ -21,7 +24,7 @@ const usedNow = (stored: string): readonly PanelId[] =>
   });
 
 export function MorePanel() {
-  const words = useWords();
+  const words = useMessages();
   const { menu, room: roomSays } = usePanelWords();
   const { openPanel, startAgain, startOpening } = useActions();
   const shell = useShell();
@@ -34,7 +37,7 @@ export function MorePanel() {
   };
   return (
     <Panel title={words.bar.more}>
-      {/* Without a header this is the way to its destinations. */}
+      {/* Without a header, the navigation destinations are listed here. */}
       {headless && (
         <div className="menu-rows">
           <MenuRows place="destination" />
@@ -53,18 +56,18 @@ export function MorePanel() {
         </Group>
       ))}
       <Group id="page" title={menu.page}>
-        <DeedRow name={words.bar.again} onPress={leaveFor(startAgain)} />
-        <DeedRow name={menu.replay} onPress={leaveFor(startOpening)} />
+        <ActionRow name={words.bar.again} onPress={leaveFor(startAgain)} />
+        <ActionRow name={menu.replay} onPress={leaveFor(startOpening)} />
         {!room && (
-          <DeedRow
+          <ActionRow
             name={words.doors.room}
             means={roomSays.means}
-            onPress={leaveFor(() => enterRoom(shell))}
+            onPress={leaveFor(() => enterPresenterView(shell))}
           />
         )}
         <MenuRows place="page" />
       </Group>
-      <Settings />
+      <PageSettings />
     </Panel>
   );
 }

@@ -1,4 +1,4 @@
-/** A link or a file that replaces the run on screen. */
+/** Opens a link or a file, replacing the current run. */
 import { useState } from 'react';
 import { useActions, useShell } from '../../base/context.ts';
 import { Panel } from '../../base/panel/panel.tsx';
@@ -6,7 +6,7 @@ import { usePanelWords } from '../panel-words.tsx';
 import { rows } from './rows.ts';
 
 export function OpenPanel() {
-  const { system: says } = usePanelWords();
+  const { system: text } = usePanelWords();
   const { language } = useShell();
   const actions = useActions();
   const [pasted, setPasted] = useState('');
@@ -22,7 +22,7 @@ export function OpenPanel() {
   return (
     <Panel title={rows.open.label[language].title}>
       <label className="field">
-        {says.link}
+        {text.link}
         <input
           type="text"
           value={pasted}
@@ -32,11 +32,11 @@ export function OpenPanel() {
         />
       </label>
       <button type="button" className="button" disabled={pasted.trim() === ''} onClick={openLink}>
-        {says.open}
+        {text.open}
       </button>
-      {/* The browser's own button speaks the browser's language: the label is the button. */}
+      {/* The label acts as the button, because the native button uses the browser's language. */}
       <label className="button quiet file">
-        {says.file}
+        {text.file}
         <input
           type="file"
           className="sr-only"
@@ -45,7 +45,7 @@ export function OpenPanel() {
         />
       </label>
       <p className="second">
-        {says.fileMeans} {says.stays}
+        {text.fileMeans} {text.stays}
       </p>
     </Panel>
   );

@@ -1,9 +1,9 @@
 import { withPanelWords } from '../panel-words.tsx';
-import type { Panels } from '../record.ts';
+import type { PanelSources } from '../panel-types.ts';
 import { MorePanel } from './more.tsx';
 import { OpenPanel } from './open.tsx';
 
-export const panels: Panels = {
+export const panels: PanelSources = {
   more: withPanelWords(MorePanel),
   open: withPanelWords(OpenPanel),
 };

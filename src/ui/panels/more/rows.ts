@@ -1,4 +1,4 @@
-import type { Rows } from '../record.ts';
+import type { PanelMenuRows } from '../panel-types.ts';
 
 export const rows = {
   open: {
@@ -15,4 +15,4 @@ export const rows = {
       hi: { title: 'लिंक या फ़ाइल खोलिए', means: 'किसी का शेयर किया रन, सिनेरियो या सिस्टम' },
     },
   },
-} satisfies Rows;
+} satisfies PanelMenuRows;

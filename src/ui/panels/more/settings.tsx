@@ -1,15 +1,15 @@
-/** How the page speaks, looks and sounds. */
+/** The language, theme, sound and full-screen settings. */
 import { useShallow } from 'zustand/shallow';
 import type { Theme } from '../../../store/state/state.ts';
-import { useActions, useApp, useWords } from '../../base/context.ts';
+import { useActions, useApp, useMessages } from '../../base/context.ts';
 import { LanguageChips } from '../../base/language-chips.tsx';
 import { usePanelWords } from '../panel-words.tsx';
 
 const THEMES: readonly Theme[] = ['system', 'light', 'dark'];
 
-export function Settings() {
-  const words = useWords();
-  const says = usePanelWords();
+export function PageSettings() {
+  const words = useMessages();
+  const text = usePanelWords();
   const actions = useActions();
   const [theme, sound] = useApp(useShallow((state) => [state.theme, state.sound]));
   const fullscreen = () => {
@@ -22,7 +22,7 @@ export function Settings() {
       <LanguageChips />
 
       <fieldset>
-        <legend>{says.choices.theme}</legend>
+        <legend>{text.choices.theme}</legend>
         {THEMES.map((each) => (
           <label key={each} className="choice">
             <input
@@ -31,7 +31,7 @@ export function Settings() {
               checked={each === theme}
               onChange={() => actions.setTheme(each)}
             />
-            {says.choices.themes[each]}
+            {text.choices.themes[each]}
           </label>
         ))}
       </fieldset>
@@ -41,12 +41,12 @@ export function Settings() {
           checked={sound}
           onChange={(event) => actions.setSound(event.target.checked)}
         />
-        {says.choices.sound} <small>{says.choices.soundMeans}</small>
+        {text.choices.sound} <small>{text.choices.soundMeans}</small>
       </label>
-      {/* An iPhone has none, and a page around this one may keep it to itself. */}
+      {/* Full screen is unavailable on iPhones, and an embedding page may disallow it. */}
       {document.fullscreenEnabled && (
         <button type="button" className="button quiet" onClick={fullscreen}>
-          {says.choices.fullscreen}
+          {text.choices.fullscreen}
         </button>
       )}
     </div>

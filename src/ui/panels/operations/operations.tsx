@@ -1,25 +1,25 @@
-/** Exactly the operations behind the number that was tapped. */
+/** Lists the operations behind the number that was clicked. */
 import { useMemo, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { OperationRecord } from '../../../engine/index.ts';
-import type { Messages } from '../../../words/en.ts';
-import { loadProof } from '../../../words/load-proof.ts';
-import type { ProofMessages } from '../../../words/load-proof.ts';
-import { Mark } from '../../base/icons/icons.tsx';
-import { markOf } from '../../told/counts.ts';
-import { askedHost } from '../../told/where.ts';
-import { ownDeed } from '../../told/own-deed.ts';
-import { amountAsked, ticketText } from '../../told/phone-text.ts';
-import { useApp, useWords } from '../../base/context.ts';
-import { useLate } from '../../base/late.ts';
-import { caseOf, clientName } from '../../told/evidence.ts';
+import type { Messages } from '../../../i18n/en.ts';
+import { loadProof } from '../../../i18n/load-proof.ts';
+import type { ProofMessages } from '../../../i18n/load-proof.ts';
+import { OutcomeMark } from '../../base/icons/icons.tsx';
+import { operationMarkKind } from '../../text/counts.ts';
+import { askedHost } from '../../text/client-location.ts';
+import { contentEditOf } from '../../text/content-edit.ts';
+import { amountAsked, ticketText } from '../../text/phone-text.ts';
+import { useApp, useMessages } from '../../base/context.ts';
+import { useLazy } from '../../base/lazy.ts';
+import { evidenceContext, clientName } from '../../text/evidence.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 
-/** A crowd asks more than anybody reads, and than a page can lay out at once. */
+/** Maximum rows listed; background traffic produces more than can be read or rendered at once. */
 const MOST_ROWS = 200;
 
 export function OperationsPanel() {
-  const words = useWords();
+  const words = useMessages();
   const [listed, operations] = useApp(
     useShallow((state) => [state.listed, state.slice.operations]),
   );
@@ -40,30 +40,33 @@ export function OperationsPanel() {
   );
 }
 
-/** What an operation is in a proof, beside what it asked, and the words for it. */
-export interface Role {
+/** An operation's role in a proof, with the text shown next to its request. */
+export interface OperationProofRole {
   readonly kind: 'origin' | 'clash';
   readonly text: string;
 }
 
-/** A crowd asks by the thousand: the latest of them first, and more by the half hundred. */
+/** Rows shown at first (the latest), and added by each click on "earlier". */
 const ROWS = 50;
 
-/** Rows of who asked what, was told what, when. */
+/** A table of operations: client, request, reply and time. */
 export function OperationTable({
   operations,
   roles,
   names,
 }: {
   readonly operations: readonly OperationRecord[];
-  readonly roles?: ReadonlyMap<number, Role>;
-  /** What a sentence beside the table calls each of them. */
+  readonly roles?: ReadonlyMap<number, OperationProofRole>;
+  /** Operation id -> the label by which the adjacent text refers to it. */
   readonly names?: ReadonlyMap<number, string>;
 }) {
-  const words = useWords();
+  const words = useMessages();
   const scenario = useApp((state) => state.scenario);
-  const all = useMemo(() => caseOf(words, scenario, operations), [words, scenario, operations]);
-  const says = useLate(loadProof);
+  const all = useMemo(
+    () => evidenceContext(words, scenario, operations),
+    [words, scenario, operations],
+  );
+  const text = useLazy(loadProof);
   const [rows, setRows] = useState(ROWS);
   if (operations.length === 0) return null;
   const earlier = Math.max(0, operations.length - rows);
@@ -88,9 +91,9 @@ export function OperationTable({
         <tbody>
           {operations.slice(earlier).map((one) => {
             const host = askedHost(scenario, one);
-            const told = ticketText(words, one, host);
+            const reply = ticketText(words, one, host);
             const role = roles?.get(one.id);
-            const why = says && whyText(words, says, one, host);
+            const why = text && whyText(words, text, one, host);
             return (
               <tr key={one.id} data-role={role?.kind}>
                 <th scope="row">
@@ -98,7 +101,7 @@ export function OperationTable({
                   {clientName(all, one)}
                 </th>
                 <td>
-                  {askedText(words, says, one)}
+                  {askedText(words, text, one)}
                   {one.op.f === 'update' && one.seen?.data != null && (
                     <small>{words.operations.saw({ saw: one.seen.data })}</small>
                   )}
@@ -106,9 +109,9 @@ export function OperationTable({
                 </td>
                 <td>
                   <span className="told">
-                    <Mark kind={markOf(one)} />
+                    <OutcomeMark kind={operationMarkKind(one)} />
                     <span>
-                      <b>{told.head}</b> {told.tail}
+                      <b>{reply.head}</b> {reply.tail}
                     </span>
                   </span>
                   {why !== null && <small>{why}</small>}
@@ -127,9 +130,9 @@ export function OperationTable({
   );
 }
 
-function askedText(words: Messages, says: ProofMessages | null, one: OperationRecord): string {
-  const own = ownDeed(one);
-  if (own) return says?.acts[own.f].to(own) ?? own.what;
+function askedText(words: Messages, text: ProofMessages | null, one: OperationRecord): string {
+  const own = contentEditOf(one);
+  if (own) return text?.acts[own.f].to(own) ?? own.what;
   const amount = amountAsked(one);
   if (one.op.f === 'read') return words.operations.check;
   if (one.op.f === 'update' && one.op.change.kind === 'pay')
@@ -139,10 +142,10 @@ function askedText(words: Messages, says: ProofMessages | null, one: OperationRe
     : words.operations.write({ amount });
 }
 
-/** The sentence for why an operation failed or is pending; null when it was answered. */
+/** Explains why an operation failed or has an unknown outcome. Null if it was answered. */
 export function whyText(
   words: Messages,
-  { why: says }: ProofMessages,
+  { why: text }: ProofMessages,
   one: OperationRecord,
   host: string,
 ): string | null {
@@ -151,14 +154,14 @@ export function whyText(
   const gathered = one.reply?.gathered ?? { have: 0, of: 0, need: 0 };
   switch (one.why) {
     case 'no-leader':
-      // A majority in reach and still nobody who leads: an election was under way.
+      // A majority was reachable but had no leader, so an election was in progress.
       return gathered.have >= gathered.need && gathered.need > 0
-        ? says.noLeaderYet({ place, ...gathered })
-        : says['no-leader']({ place, ...gathered });
+        ? text.noLeaderYet({ place, ...gathered })
+        : text['no-leader']({ place, ...gathered });
     case 'no-quorum':
-      return says['no-quorum']({ place, ...gathered });
+      return text['no-quorum']({ place, ...gathered });
     case 'timed-out':
-      return timedOutText(says, one);
+      return timedOutText(text, one);
     case 'insufficient':
       return null;
     case 'stepped-down':
@@ -167,19 +170,19 @@ export function whyText(
     case 'too-old':
     case 'partition-limit':
     case 'share-limit':
-      return says[one.why]({ place });
+      return text[one.why]({ place });
     case 'size-limit':
-      return says[one.why]({ n: one.reply?.limit ?? 0 });
+      return text[one.why]({ n: one.reply?.limit ?? 0 });
     case 'mismatch':
     case 'breaker-open':
     case 'returned':
     case 'switched':
     case 'unsupported':
-      return says[one.why];
+      return text[one.why];
   }
 }
 
-/** Time ran out. Doubt is cast only on what may have changed something. */
+/** Describes a timeout. Only a write that may have taken effect is described as uncertain. */
 function timedOutText(why: ProofMessages['why'], one: OperationRecord): string {
   const after = one.finishedAt - one.invokedAt;
   if (one.op.f === 'read') return why.noAnswer({ after });

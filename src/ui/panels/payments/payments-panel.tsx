@@ -1,22 +1,22 @@
 /** Where the money is: what Pending means, every call of the followed payment, and all payments counted. */
 import type { Scenario } from '../../../engine/index.ts';
 import type { FlowsSeen, Trail } from '../../../engine/internal.ts';
-import { mistakesIn } from '../../../store/run/broken.ts';
-import { isAnswered } from '../../../store/run/recounts.ts';
-import { count, moment } from '../../../words/format.ts';
-import { placeName } from '../../../words/names.ts';
+import { enabledBugs } from '../../../store/run/fault-status.ts';
+import { isAnsweredOperation } from '../../../store/run/recounts.ts';
+import { count, moment } from '../../../i18n/format.ts';
+import { placeName } from '../../../i18n/names.ts';
 import { useApp } from '../../base/context.ts';
 import { FactTable, RowTable } from '../../base/facts.tsx';
-import { usePanelPart } from '../../base/late.ts';
+import { usePanelChunk } from '../../base/lazy.ts';
 import { Panel } from '../../base/panel/panel.tsx';
-import { callName, checksText, effectOf, ticketOf, trailName } from '../../told/flow-text.ts';
-import type { FlowWords } from '../../told/flow-text.ts';
-import { loadFlows, useCoarseTime, useFlowWords, useTrail } from '../../told/use-flows.ts';
+import { callName, checksText, effectOf, ticketOf, trailName } from '../../text/flow-text.ts';
+import type { FlowWords } from '../../text/flow-text.ts';
+import { loadFlows, useCoarseTime, useFlowWords, useTrail } from '../../text/use-flows.ts';
 
 /** How a flow deals with a timeout, by the calls in its table. */
 function approachOf({ table: { calls } }: Trail, scenario: Scenario) {
   const all = Object.values(calls);
-  if (JSON.stringify(mistakesIn(scenario)).includes('gives-back-on-silence')) return 'hasty';
+  if (JSON.stringify(enabledBugs(scenario)).includes('gives-back-on-silence')) return 'hasty';
   if (all.some(({ act }) => act === 'settle')) return 'twoPhase';
   return all.some(({ act, of = '' }) => act === 'undo' && calls[of]?.act === 'give')
     ? 'saga'
@@ -24,7 +24,7 @@ function approachOf({ table: { calls } }: Trail, scenario: Scenario) {
 }
 
 export function PaymentsPanel() {
-  const says = usePanelPart(loadFlows)?.says;
+  const says = usePanelChunk(loadFlows)?.says;
   const speech = useFlowWords();
   const flows = useApp(({ slice }) => slice.flows);
   const trail = useTrail();
@@ -74,7 +74,7 @@ function Counts({ speech, flows }: { readonly speech: FlowWords; readonly flows:
   } = speech;
   const operations = useApp(({ slice }) => slice.operations);
   const ended = operations.filter(({ op, outcome }) => op.f === 'update' && outcome !== null);
-  const answered = ended.filter(isAnswered).length;
+  const answered = ended.filter(isAnsweredOperation).length;
   const counts = [
     [panel.turnedAway, ended.filter(({ why }) => why === 'breaker-open').length],
     [panel.werePending, ended.filter(({ outcome }) => outcome === 'unknown').length],

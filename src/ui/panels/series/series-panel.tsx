@@ -1,21 +1,21 @@
-/** The dashboard's three charts as a table, a row for each second. */
+/** The dashboard's three charts as a table, with one row per second. */
 import { useState } from 'react';
 import type { ReactNode } from 'react';
-import type { Scenario, Second } from '../../../engine/index.ts';
-import { lookedAt, sights } from '../../../store/run/looked.ts';
+import type { Scenario, SecondSummary } from '../../../engine/index.ts';
+import { focusOf, focusOptions } from '../../../store/run/focus.ts';
 import { metricsOf } from '../../../store/run/metrics.ts';
 import type { Metrics } from '../../../store/state/state.ts';
-import type { Messages } from '../../../words/en.ts';
-import { count, shortTime, wholeSeconds } from '../../../words/format.ts';
-import { loadDashboard } from '../../../words/load-dashboard.ts';
-import type { DashboardMessages } from '../../../words/load-dashboard.ts';
-import { useActions, useApp, useWords } from '../../base/context.ts';
+import type { Messages } from '../../../i18n/en.ts';
+import { count, shortTime, wholeSeconds } from '../../../i18n/format.ts';
+import { loadDashboard } from '../../../i18n/load-dashboard.ts';
+import type { DashboardMessages } from '../../../i18n/load-dashboard.ts';
+import { useActions, useApp, useMessages } from '../../base/context.ts';
 import { RowTable } from '../../base/facts.tsx';
-import { usePanelPart } from '../../base/late.ts';
+import { usePanelChunk } from '../../base/lazy.ts';
 import { OtherModeSwitch } from '../../base/other-mode-switch.tsx';
 import { Panel } from '../../base/panel/panel.tsx';
-import { SECOND, requestsIn } from '../../told/chart-series.ts';
-import { sideName } from '../../told/sides.ts';
+import { SECOND, requestsIn } from '../../text/chart-series.ts';
+import { sideName } from '../../text/sides.ts';
 import { rows as measures } from '../meters/rows.ts';
 import { PanelRow } from '../panel-row.tsx';
 import '../../base/panel/inside.css';
@@ -23,8 +23,13 @@ import './series.css';
 
 const ROWS = 30;
 
-/** Availability, consistency and latency in that second. */
-function cellsOf(words: Messages, scenario: Scenario, metrics: Metrics, second: Second): string[] {
+/** The availability, consistency and latency cells for one second. */
+function cellsOf(
+  words: Messages,
+  scenario: Scenario,
+  metrics: Metrics,
+  second: SecondSummary,
+): string[] {
   const availability = requestsIn(metrics, second).map(({ side, answered, closed }) => {
     const name = side ? `${sideName(words, scenario, [side.name])} ` : '';
     return `${name}${count(answered)}/${count(closed)}`;
@@ -32,27 +37,27 @@ function cellsOf(words: Messages, scenario: Scenario, metrics: Metrics, second: 
   const behind = metrics.samples.list.findLast(({ at }) => at <= second.at + SECOND)?.behind;
   return [
     availability.join(', '),
-    count(lookedAt(scenario).merges ? (behind ?? 0) : second.violations),
+    count(focusOf(scenario).merges ? (behind ?? 0) : second.violations),
     second.writeP50 === null ? '–' : shortTime(second.writeP50),
   ];
 }
 
 export function SeriesPanel() {
-  const says = usePanelPart(loadDashboard);
+  const text = usePanelChunk(loadDashboard);
   return (
-    says && (
-      <Panel title={says.table.title}>
-        <p className="second">{says.table.means}</p>
-        <OtherModeSwitch label={says.compare} />
-        <Seconds says={says} />
+    text && (
+      <Panel title={text.table.title}>
+        <p className="second">{text.table.means}</p>
+        <OtherModeSwitch label={text.compare} />
+        <Seconds says={text} />
         <PanelRow panel="measures" row={measures.measures} />
       </Panel>
     )
   );
 }
 
-function Seconds({ says }: { readonly says: DashboardMessages }) {
-  const words = useWords();
+function Seconds({ says: text }: { readonly says: DashboardMessages }) {
+  const words = useMessages();
   const { look } = useActions();
   const scenario = useApp((state) => (state.replayed ?? state).scenario);
   const metrics = useApp((state) => state.replayed?.metrics ?? metricsOf(state.slice));
@@ -60,10 +65,11 @@ function Seconds({ says }: { readonly says: DashboardMessages }) {
     state.showOtherMode && !state.replayed ? state.otherMode : null,
   );
   const [rows, setRows] = useState(ROWS);
-  if (metrics.seconds.length === 0) return <p>{says.table.empty}</p>;
-  const { availability, consistency, latency } = says;
-  const behind = sights(scenario).length > 1 ? consistency.behindAnywhere : consistency.behind;
-  const cells = (second: Second): ReactNode[] => {
+  if (metrics.seconds.length === 0) return <p>{text.table.empty}</p>;
+  const { availability, consistency, latency } = text;
+  const behind =
+    focusOptions(scenario).length > 1 ? consistency.behindAnywhere : consistency.behind;
+  const cells = (second: SecondSummary): ReactNode[] => {
     const same = other?.metrics.seconds.findLast(({ at }) => at === second.at);
     const others = other && same && cellsOf(words, scenario, other.metrics, same);
     return cellsOf(words, scenario, metrics, second).map((cell, column) => (
@@ -75,11 +81,11 @@ function Seconds({ says }: { readonly says: DashboardMessages }) {
   return (
     <div className="series">
       <RowTable
-        caption={says.table.title}
+        caption={text.table.title}
         heads={[
-          says.table.time,
+          text.table.time,
           availability.term,
-          lookedAt(scenario).merges ? behind : consistency.perSecond,
+          focusOf(scenario).merges ? behind : consistency.perSecond,
           `${latency.term} ${latency.p50}`,
         ]}
         rows={metrics.seconds
@@ -92,7 +98,7 @@ function Seconds({ says }: { readonly says: DashboardMessages }) {
                 key="seek"
                 type="button"
                 className="number"
-                title={says.table.seek}
+                title={text.table.seek}
                 onClick={() => look(Math.min(second.at + SECOND - 1, metrics.time))}
               >
                 {wholeSeconds(second.at)}
@@ -103,7 +109,7 @@ function Seconds({ says }: { readonly says: DashboardMessages }) {
       />
       {metrics.seconds.length > rows && (
         <button type="button" className="button quiet" onClick={() => setRows(2 * rows)}>
-          {says.table.earlier}
+          {text.table.earlier}
         </button>
       )}
     </div>

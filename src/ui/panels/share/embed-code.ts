@@ -1,4 +1,4 @@
-/** The HTML that shows a run inside somebody else's page. */
+/** Generates the HTML for embedding a run in another page. */
 
 const ENTITIES: Readonly<Record<string, string>> = {
   '&': '&amp;',
@@ -10,8 +10,8 @@ const ENTITIES: Readonly<Record<string, string>> = {
 const escaped = (text: string): string => text.replace(/[&<>"]/g, (letter) => ENTITIES[letter]!);
 
 /**
- * As wide as its place. The page inside lays itself out for what it gets: map beside words from
- * 900 px on, below that one under the other, which needs the height.
+ * A full-width iframe. From 900 px the app shows map and text side by side; below that it stacks them, which needs
+ * the height.
  */
 export function embedCode(url: string, title: string): string {
   return (

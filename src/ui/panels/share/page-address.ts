@@ -2,25 +2,25 @@
 import { useEffect, useState } from 'react';
 
 export interface PageAddress {
-  /** Without query and fragment. */
+  /** The page's URL without query and fragment. */
   readonly url: string;
   /**
-   * `network`: the server's address on the local network, in place of the one in the address bar.
-   * `loopback`, `file`: it opens only on this device. Null: there is nothing to point out.
+   * `network`: the server's LAN address replaces the one in the address bar. `loopback` and `file`: the URL opens
+   * only on this device. Null: no caveat applies.
    */
   readonly reach: 'network' | 'loopback' | 'file' | null;
 }
 
-/** Host names, as `URL` normalises them, that mean another machine on every device. */
+/** Loopback host names, as `URL` normalises them. On another device they point to that device. */
 const LOOPBACK = /^((.+\.)?localhost\.?|127(\.\d+){3}|0\.0\.0\.0|\[::1?\]|\[::ffff:7f..:.+\])$/;
-/** The server is on this very computer: one that takes longer is not going to answer. */
+/** Timeout in milliseconds. The server is local, so a slower reply will not come at all. */
 const ANSWER_MS = 3000;
 
 const shownUrl = (): string => location.href.replace(/[?#].*$/s, '');
 
-/** Answered by `cap-local` and `npm start` (build/network-file.ts); other servers have no such file. */
+/** Fetches the LAN URL from `network.json`, which only `cap-local` and `npm start` serve (build/network-file.ts). */
 async function networkUrl(page: string): Promise<string | null> {
-  // The development server has none either.
+  // The development server does not serve `network.json`.
   if (!import.meta.env.PROD) return null;
   try {
     const signal = AbortSignal.timeout(ANSWER_MS);
@@ -32,7 +32,7 @@ async function networkUrl(page: string): Promise<string | null> {
   }
 }
 
-/** Never rejects. Not cached: the computer may have joined another network since. */
+/** Finds the shareable address. Never rejects. Not cached, because the computer may change networks. */
 export async function findPageAddress(url = shownUrl()): Promise<PageAddress> {
   const { protocol, hostname } = new URL(url);
   // Android opens a downloaded file at a `content:` address.
@@ -45,7 +45,7 @@ export async function findPageAddress(url = shownUrl()): Promise<PageAddress> {
 export const isLocalOnly = ({ reach }: PageAddress): boolean =>
   reach === 'loopback' || reach === 'file';
 
-/** The address bar's own until the server has answered. */
+/** The shareable address. Returns the address bar's URL until the server has replied. */
 export function usePageAddress(): PageAddress {
   const [address, setAddress] = useState<PageAddress>(() => ({ url: shownUrl(), reach: null }));
   useEffect(() => {

@@ -1,17 +1,17 @@
-/** Beside a link or a QR code: says who can open it, unless everybody can. */
-import { loadShare } from '../../../words/load-share.ts';
-import { useLate } from '../../base/late.ts';
+/** A note beside a link or QR code that says who can open it. Omitted if anyone can. */
+import { loadShare } from '../../../i18n/load-share.ts';
+import { useLazy } from '../../base/lazy.ts';
 import { isLocalOnly } from './page-address.ts';
 import type { PageAddress } from './page-address.ts';
 import './reach-note.css';
 
 export function ReachNote({ address }: { readonly address: PageAddress }) {
-  const says = useLate(loadShare)?.reach;
+  const text = useLazy(loadShare)?.reach;
   const { url, reach } = address;
-  if (!says || reach === null) return null;
+  if (!text || reach === null) return null;
   return (
     <p role="note" className={isLocalOnly(address) ? 'reach-warning' : 'second'}>
-      {reach === 'file' ? says.file : says[reach]({ address: new URL(url).host })}
+      {reach === 'file' ? text.file : text[reach]({ address: new URL(url).host })}
     </p>
   );
 }

@@ -1,29 +1,32 @@
-/** How to see that a run is the same elsewhere: folded away from whoever comes to learn. */
-import { exactSeconds } from '../../../words/format.ts';
-import type { ShareMessages } from '../../../words/load-share.ts';
+/** A collapsed section for engineers: the trace hash and the command that reproduces the run. */
+import { exactSeconds } from '../../../i18n/format.ts';
+import type { ShareMessages } from '../../../i18n/load-share.ts';
 import { useApp } from '../../base/context.ts';
 import { HashAt } from '../hash-at.tsx';
 
-export function Engineers(props: { readonly says: ShareMessages; readonly fragment: string }) {
-  const { says, fragment } = props;
+export function ReproduceSection(props: {
+  readonly says: ShareMessages;
+  readonly fragment: string;
+}) {
+  const { says: text, fragment } = props;
   const at = useApp((state) => state.slice.time);
-  // The same in every language: it is typed, not read.
+  // The command is not translated.
   const command = `npm run --silent simulate -- ${fragment} --until ${exactSeconds(at)}s`;
   return (
     <details className="panel-row share-fold">
       <summary>
-        <b>{says.engineers.title}</b>
+        <b>{text.engineers.title}</b>
       </summary>
       <dl>
         <HashAt />
         {fragment !== '' && (
           <>
-            <dt>{says.engineers.command}</dt>
+            <dt>{text.engineers.command}</dt>
             <dd className="code">{command}</dd>
           </>
         )}
       </dl>
-      {fragment !== '' && <p className="second">{says.length({ length: fragment.length })}</p>}
+      {fragment !== '' && <p className="second">{text.length({ length: fragment.length })}</p>}
     </details>
   );
 }

@@ -1,35 +1,37 @@
-/** What a link says besides the run: its title, where it starts, what its reader may do. */
-import { othersOf } from '../../../store/run/futures.ts';
-import type { Choice } from '../../../store/state/state.ts';
-import { EARLIER, TITLE_MAX } from '../../../store/files/sharing.ts';
-import type { ShareMessages } from '../../../words/load-share.ts';
+/** The share link's options: its title, start time and what the recipient may do. */
+import { otherBranches } from '../../../store/run/branch-tree.ts';
+import type { ShareLinkOptions } from '../../../store/state/state.ts';
+import { EARLIER, TITLE_MAX } from '../../../store/persistence/sharing.ts';
+import type { ShareMessages } from '../../../i18n/load-share.ts';
 import { useApp, useShell } from '../../base/context.ts';
 
-export type Chosen = Required<Choice>;
+export type ShareOptions = Required<ShareLinkOptions>;
 
-const STARTS = ['here', 'earlier', 'beginning'] as const satisfies readonly Chosen['start'][];
-const LOCKS = ['none', 'play'] as const satisfies readonly Chosen['lock'][];
+const STARTS = ['here', 'earlier', 'beginning'] as const satisfies readonly ShareOptions['start'][];
+const LOCKS = ['none', 'play'] as const satisfies readonly ShareOptions['lock'][];
 
 interface Form {
   readonly says: ShareMessages;
-  readonly chosen: Chosen;
-  readonly onChoose: (chosen: Chosen) => void;
+  readonly chosen: ShareOptions;
+  readonly onChoose: (chosen: ShareOptions) => void;
 }
 
-export function ShareForm({ says, chosen, onChoose }: Form) {
+export function ShareForm({ says: text, chosen, onChoose }: Form) {
   const { language } = useShell();
   const at = useApp((state) => state.playhead);
-  const branches = useApp((state) => othersOf(state.run, state.frontier, state.branches).length);
-  const change = (changed: Partial<Chosen>) => onChoose({ ...chosen, ...changed });
+  const branches = useApp(
+    (state) => otherBranches(state.run, state.frontier, state.branches).length,
+  );
+  const change = (changed: Partial<ShareOptions>) => onChoose({ ...chosen, ...changed });
   const starts = {
-    here: says.start.here({ at }),
-    earlier: says.start.earlier({ early: EARLIER }),
-    beginning: says.start.beginning,
+    here: text.start.here({ at }),
+    earlier: text.start.earlier({ early: EARLIER }),
+    beginning: text.start.beginning,
   };
   return (
     <>
       <label className="field">
-        {says.name}
+        {text.name}
         <input
           type="text"
           value={chosen.title}
@@ -39,30 +41,30 @@ export function ShareForm({ says, chosen, onChoose }: Form) {
         />
       </label>
       <Radios
-        legend={says.starts}
+        legend={text.starts}
         options={STARTS}
         names={starts}
         value={chosen.start}
-        // Whoever should see it come wants it to move.
+        // A link that starts before the current time should autoplay.
         onChange={(start) => change({ start, playing: start !== 'here' })}
       />
       <Radios
-        legend={says.may}
+        legend={text.may}
         options={LOCKS}
-        names={says.lock}
+        names={text.lock}
         value={chosen.lock}
         onChange={(lock) => change({ lock })}
       />
       <div className="share-choices">
         <Tick on={chosen.playing} onChange={(playing) => change({ playing })}>
-          {says.playing}
+          {text.playing}
         </Tick>
         <Tick on={chosen.language} lang={language} onChange={(on) => change({ language: on })}>
-          {says.language}
+          {text.language}
         </Tick>
         {branches > 0 && (
           <Tick on={chosen.branches} onChange={(on) => change({ branches: on })}>
-            {says.branches({ n: branches })}
+            {text.branches({ n: branches })}
           </Tick>
         )}
       </div>

@@ -1,16 +1,16 @@
-/** The link itself, and the ways it can go: copied, sent, as a QR code, or into somebody's page. */
+/** The share link, with ways to copy it, send it, show it as a QR code or embed it. */
 import { createElement, useState } from 'react';
-import type { ShareMessages } from '../../../words/load-share.ts';
-import { useWords } from '../../base/context.ts';
-import { useLate } from '../../base/late.ts';
-import type { Load } from '../../base/late.ts';
+import type { ShareMessages } from '../../../i18n/load-share.ts';
+import { useMessages } from '../../base/context.ts';
+import { useLazy } from '../../base/lazy.ts';
+import type { Load } from '../../base/lazy.ts';
 import { CopyField } from '../../base/copy-field.tsx';
 import { embedCode } from './embed-code.ts';
 import { usePageAddress } from './page-address.ts';
 import type { PageAddress } from './page-address.ts';
 import { ReachNote } from './reach-note.tsx';
 
-/** With the code's own library: few show one. */
+/** Lazy-loaded with its QR library, since few users show a code. */
 const loadCode = (async () => (await import('./share-qr.tsx')).QrCode) satisfies Load<unknown>;
 
 interface Shared {
@@ -20,29 +20,29 @@ interface Shared {
 }
 
 export function ShareLink(props: Shared) {
-  const { says, title } = props;
-  const words = useWords();
+  const { says: text, title } = props;
+  const words = useMessages();
   const [coded, setCoded] = useState(false);
   const address = usePageAddress();
   const url = `${address.url}#${props.fragment}`;
   return (
     <>
       <CopyField
-        says={says}
-        label={says.link}
-        copy={says.copy}
+        says={text}
+        label={text.link}
+        copy={text.copy}
         text={url}
-        send={{ name: says.send, title: title || words.app.title, failed: says.sendFailed }}
+        send={{ name: text.send, title: title || words.app.title, failed: text.sendFailed }}
         more={
           <button type="button" className="button quiet" onClick={() => setCoded(true)}>
-            {says.qr.show}
+            {text.qr.show}
           </button>
         }
       />
       <ReachNote address={address} />
       {coded && (
         <Code
-          says={says}
+          says={text}
           address={address}
           url={url}
           title={title}
@@ -53,19 +53,19 @@ export function ShareLink(props: Shared) {
   );
 }
 
-export function ShareEmbed({ says, fragment, title }: Shared) {
-  const words = useWords();
+export function ShareEmbed({ says: text, fragment, title }: Shared) {
+  const words = useMessages();
   const address = usePageAddress();
   return (
     <details className="panel-row share-fold">
       <summary>
-        <b>{says.embed.title}</b>
+        <b>{text.embed.title}</b>
       </summary>
-      <p className="second">{says.embed.means}</p>
+      <p className="second">{text.embed.means}</p>
       <CopyField
-        says={says}
-        label={says.embed.code}
-        copy={says.embed.copy}
+        says={text}
+        label={text.embed.code}
+        copy={text.embed.copy}
         text={embedCode(`${address.url}?embed#${fragment}`, title || words.app.title)}
       />
       <ReachNote address={address} />
@@ -80,6 +80,6 @@ function Code(props: {
   readonly title: string;
   readonly onClose: () => void;
 }) {
-  const QrCode = useLate(loadCode, props.onClose);
+  const QrCode = useLazy(loadCode, props.onClose);
   return QrCode && createElement(QrCode, props);
 }

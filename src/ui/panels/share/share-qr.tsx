@@ -1,21 +1,21 @@
-/** The link as a code that fills the screen: a class reads it from the wall. */
+/** Shows the link as a full-screen QR code, for an audience to scan from a projector. */
 import { useEffect, useMemo, useRef } from 'react';
 import { encode } from 'uqr';
-import type { ShareMessages } from '../../../words/load-share.ts';
+import type { ShareMessages } from '../../../i18n/load-share.ts';
 import { ToolIcon } from '../../base/icons/icons.tsx';
 import { isLocalOnly } from './page-address.ts';
 import type { PageAddress } from './page-address.ts';
 import { ReachNote } from './reach-note.tsx';
 
-/** Characters that every phone reads from a few metres; denser codes may fail. */
-const EASY = 500;
-/** The most that a code holds: version 40, least correction (ISO/IEC 18004, table 7). */
-export const QR_MOST = 2953;
-/** White around it, in modules, without which readers do not find it. */
+/** URL length that any phone can scan from a few metres; denser codes may fail. */
+const EASY_SCAN_LENGTH = 500;
+/** Maximum bytes in a QR code: version 40, lowest error correction (ISO/IEC 18004, table 7). */
+export const QR_MAX_LENGTH = 2953;
+/** Width of the quiet zone in modules. Scanners need it to find the code. */
 const BORDER = 4;
 
-/** The address of a picture of it, its dark modules drawn run by run. */
-export function pictureOf(url: string): string {
+/** Returns a data URL of the QR code as SVG, with one rectangle per run of dark modules. */
+export function qrDataUrl(url: string): string {
   const { size, data } = encode(url, { ecc: 'L', boostEcc: true, border: BORDER });
   const rows = data.map((row, y) => {
     const runs = row
@@ -41,9 +41,9 @@ export function QrCode(props: {
   readonly onClose: () => void;
 }) {
   const { address, url, onClose } = props;
-  const says = props.says.qr;
+  const text = props.says.qr;
   const dialog = useRef<HTMLDialogElement>(null);
-  const code = useMemo(() => (url.length > QR_MOST ? null : pictureOf(url)), [url]);
+  const code = useMemo(() => (url.length > QR_MAX_LENGTH ? null : qrDataUrl(url)), [url]);
   useEffect(() => {
     if (dialog.current?.open === false) dialog.current.showModal();
   }, []);
@@ -51,9 +51,9 @@ export function QrCode(props: {
     <dialog
       ref={dialog}
       className="qr"
-      aria-label={says.title}
+      aria-label={text.title}
       onClose={(event) => {
-        // The panel around it stays open.
+        // Keep the close event from also closing the enclosing panel.
         event.stopPropagation();
         onClose();
       }}
@@ -61,7 +61,7 @@ export function QrCode(props: {
       <button
         type="button"
         className="tool"
-        aria-label={says.close}
+        aria-label={text.close}
         onClick={() => dialog.current?.close()}
       >
         <ToolIcon kind="close" />
@@ -69,14 +69,14 @@ export function QrCode(props: {
       {props.title !== '' && <h2>{props.title}</h2>}
       {code ? (
         <>
-          <img src={code} alt={says.title} />
+          <img src={code} alt={text.title} />
           {!isLocalOnly(address) && (
-            <p>{url.length > EASY ? says.long({ length: url.length }) : says.means}</p>
+            <p>{url.length > EASY_SCAN_LENGTH ? text.long({ length: url.length }) : text.means}</p>
           )}
           <ReachNote address={address} />
         </>
       ) : (
-        <p>{says.tooLong}</p>
+        <p>{text.tooLong}</p>
       )}
     </dialog>
   );

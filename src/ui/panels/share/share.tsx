@@ -1,34 +1,34 @@
-/** Share this moment: one link that says how it opens, and what else can be taken along. */
+/** The share panel: a link to the current moment, its options, and the export options. */
 import { useEffect, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
-import { loadShare } from '../../../words/load-share.ts';
-import type { ShareMessages } from '../../../words/load-share.ts';
-import { Keep } from '../export/keep.tsx';
+import { loadShare } from '../../../i18n/load-share.ts';
+import type { ShareMessages } from '../../../i18n/load-share.ts';
+import { ExportOptions } from '../export/export-options.tsx';
 import { rows } from '../learn/rows.ts';
 import { PanelRow } from '../panel-row.tsx';
 import { useActions, useApp } from '../../base/context.ts';
-import { usePanelPart } from '../../base/late.ts';
+import { usePanelChunk } from '../../base/lazy.ts';
 import { Panel } from '../../base/panel/panel.tsx';
-import { Engineers } from './share-engineers.tsx';
+import { ReproduceSection } from './share-engineers.tsx';
 import { ShareForm } from './share-form.tsx';
-import type { Chosen } from './share-form.tsx';
+import type { ShareOptions } from './share-form.tsx';
 import { ShareEmbed, ShareLink } from './share-link.tsx';
 import './share.css';
 
 export function SharePanel() {
-  const says = usePanelPart(loadShare);
+  const text = usePanelChunk(loadShare);
   const { holdFor } = useActions();
-  // What is shared is the moment on screen: it stays there.
+  // Hold simulated time, so that the shared moment stays the one on screen.
   useEffect(() => {
     holdFor(true);
     return () => holdFor(false);
   }, [holdFor]);
-  return says && <Share says={says} />;
+  return text && <Share says={text} />;
 }
 
-function Share({ says }: { readonly says: ShareMessages }) {
+function Share({ says: text }: { readonly says: ShareMessages }) {
   const actions = useActions();
-  // The hash comes a moment after the playhead stands.
+  // `slice` is selected to re-render when the trace hash arrives, shortly after the playhead stops.
   const {
     title: known,
     lock,
@@ -41,33 +41,33 @@ function Share({ says }: { readonly says: ShareMessages }) {
       slice: state.slice,
     })),
   );
-  const [chosen, choose] = useState<Chosen>({
+  const [chosen, choose] = useState<ShareOptions>({
     title: known ?? '',
     start: 'here',
     playing: false,
     lock,
     language: false,
-    // Else what was only tried goes along, too, and makes the QR code dense.
+    // Include branches by default only when comparing; otherwise they just make the QR code denser.
     branches: comparing,
   });
   const { fragment, leftOut } = actions.link(chosen);
   const tooLarge = fragment === '';
   const title = chosen.title.trim();
   return (
-    <Panel title={says.title}>
+    <Panel title={text.title}>
       {tooLarge ? (
-        <p>{says.tooLarge}</p>
+        <p>{text.tooLarge}</p>
       ) : (
         <>
-          <ShareLink says={says} fragment={fragment} title={title} />
-          <ShareForm says={says} chosen={chosen} onChoose={choose} />
-          {leftOut > 0 && <p className="second">{says.leftOut({ n: leftOut })}</p>}
-          <ShareEmbed says={says} fragment={fragment} title={title} />
+          <ShareLink says={text} fragment={fragment} title={title} />
+          <ShareForm says={text} chosen={chosen} onChoose={choose} />
+          {leftOut > 0 && <p className="second">{text.leftOut({ n: leftOut })}</p>}
+          <ShareEmbed says={text} fragment={fragment} title={title} />
         </>
       )}
       <PanelRow panel="maker" row={rows.maker} />
-      <Keep says={says} open={tooLarge} />
-      <Engineers says={says} fragment={fragment} />
+      <ExportOptions says={text} open={tooLarge} />
+      <ReproduceSection says={text} fragment={fragment} />
     </Panel>
   );
 }

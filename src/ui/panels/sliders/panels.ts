@@ -1,5 +1,5 @@
-import type { Panels } from '../record.ts';
+import type { PanelSources } from '../panel-types.ts';
 
-export const panels: Panels = {
+export const panels: PanelSources = {
   sliders: { fetch: async () => (await import('./sliders-panel.tsx')).SlidersPanel },
 };

@@ -2,17 +2,17 @@
 import { useId, useMemo } from 'react';
 import { slidersOf } from '../../../store/run/choices.ts';
 import type { Control } from '../../../store/run/choices.ts';
-import { loadControls } from '../../../words/load-controls.ts';
-import type { ControlMessages } from '../../../words/load-controls.ts';
-import { compareOptions } from '../../base/compare-rules.ts';
+import { loadControls } from '../../../i18n/load-controls.ts';
+import type { ControlMessages } from '../../../i18n/load-controls.ts';
+import { compareOptions } from '../../base/compare-modes.ts';
 import { useShell } from '../../base/context.ts';
 import { choose, labelOf, textOf, useOptionInForce } from '../../base/controls.ts';
-import { usePanelPart } from '../../base/late.ts';
+import { usePanelChunk } from '../../base/lazy.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import './sliders.css';
 
 export function SlidersPanel() {
-  const says = usePanelPart(loadControls)?.sliders;
+  const says = usePanelChunk(loadControls)?.sliders;
   const record = useShell().system?.record;
   const sliders = useMemo(() => (record ? slidersOf(record) : []), [record]);
   return (

@@ -1,52 +1,55 @@
-/** Time in the picture: its marks, its silences, and the moment on the map. */
-import { silencesOf } from '../../../view/space-time.ts';
-import { textWidth } from '../../../view/text-width.ts';
-import { exactMoment, fineMoment } from '../../../words/format.ts';
-import type { Picture } from './marks.ts';
-import type { Part } from './operations.tsx';
+/** The diagram's time axis: ticks, collapsed idle periods and the playhead. */
+import { silencesOf } from '../../../render/space-time.ts';
+import { textWidth } from '../../../render/text-width.ts';
+import { exactMoment, fineMoment } from '../../../i18n/format.ts';
+import type { DiagramLayout } from './marks.ts';
+import type { DiagramLayerProps } from './operations.tsx';
 
-/** Size of the words, in letters. */
+/** Font size of the labels, in em. */
 const SIZE = 0.82;
-/** Steps below this need another digit. */
+/** Tick steps below this many microseconds need an extra decimal. */
 const FINE = 10_000;
-/** A silence that is folded to less than one part of so many is broken off, to be seen. */
+/** An idle period compressed by more than this factor gets a zigzag break mark. */
 const MUCH = 3;
 
-/** The moment on the map, where somebody looks back within the picture. */
-interface Tag {
-  /** Of the moment, and of its words. */
+/** The playhead's label, shown when the playhead is before the diagram's end. */
+interface PlayheadTag {
+  /** `x` is the playhead's position; `from` and `wide` are the label's left edge and width. */
   readonly x: number;
   readonly from: number;
   readonly wide: number;
   readonly text: string;
 }
 
-export function nowTag({ scale, letter, woven }: Picture, playhead: number): Tag | null {
+export function nowTag(
+  { scale, letter, woven: diagram }: DiagramLayout,
+  playhead: number,
+): PlayheadTag | null {
   const x = scale.x(playhead);
-  if (playhead >= woven.sight.until || x < scale.left) return null;
+  if (playhead >= diagram.sight.until || x < scale.left) return null;
   const text = exactMoment(playhead);
   const wide = textWidth(text, SIZE * letter) + 0.7 * letter;
   const from = Math.min(scale.right - wide, Math.max(scale.left, x - wide / 2));
   return { x, from, wide, text };
 }
 
-/** Where the moment on the map has its own words, no other time is told. */
+/** Draws the axis ticks, omitting labels that would overlap the playhead's label. */
 export function Ticks({
   picture: { scale, rows, letter },
   now,
-}: Pick<Part, 'picture'> & { readonly now: Tag | null }) {
-  const say = scale.step < FINE ? fineMoment : exactMoment;
+}: Pick<DiagramLayerProps, 'picture'> & { readonly now: PlayheadTag | null }) {
+  const format = scale.step < FINE ? fineMoment : exactMoment;
   return (
     <g className="st-axis" style={{ fontSize: SIZE * letter }}>
       {scale.ticks.map(({ x, time }) => {
-        const half = textWidth(say(time), SIZE * letter, 400) / 2 + 0.3 * letter;
+        const half = textWidth(format(time), SIZE * letter, 400) / 2 + 0.3 * letter;
         const isFree = !now || x + half < now.from || x - half > now.from + now.wide;
         return (
           <g key={time}>
             <path d={`M${x} 0V${rows.axis + 4}`} />
             {isFree && (
               <text x={x} y={rows.axis + 1.25 * letter} textAnchor="middle">
-                {say(time)}
+                {format(time)}
               </text>
             )}
           </g>
@@ -56,10 +59,13 @@ export function Ticks({
   );
 }
 
-export function Silences({ picture: { scale, rows, letter, woven }, tongue }: Part) {
-  const perMicro = (scale.right - scale.left) / woven.sight.span;
+export function Silences({
+  picture: { scale, rows, letter, woven: diagram },
+  tongue: context,
+}: DiagramLayerProps) {
+  const perMicro = (scale.right - scale.left) / diagram.sight.span;
   const wideOf = (lasts: number): number =>
-    textWidth(tongue.says.quiet({ lasts }), SIZE * letter, 400);
+    textWidth(context.says.quiet({ lasts }), SIZE * letter, 400);
   return (
     <g className="st-axis" style={{ fontSize: SIZE * letter }}>
       {scale.folds.map(({ x1, x2, lasts }) => (
@@ -70,7 +76,7 @@ export function Silences({ picture: { scale, rows, letter, woven }, tongue }: Pa
       ))}
       {silencesOf(scale, wideOf, letter).map(({ x, lasts }) => (
         <text key={x} x={x} y={rows.axis - 0.2 * letter}>
-          {tongue.says.quiet({ lasts })}
+          {context.says.quiet({ lasts })}
         </text>
       ))}
     </g>
@@ -82,11 +88,11 @@ const zigzag = (x: number, height: number): string => {
   return `M${x} 0${'l3 3l-6 6l3 3'.repeat(steps)}`;
 };
 
-/** What came later is veiled. Its words stand on the axis, where they cover nobody's. */
+/** Draws the playhead and dims everything after it. Its label sits on the axis, where it covers no other text. */
 export function Now({
   picture: { scale, rows, letter },
   now: { x, from, wide, text },
-}: Pick<Part, 'picture'> & { readonly now: Tag }) {
+}: Pick<DiagramLayerProps, 'picture'> & { readonly now: PlayheadTag }) {
   return (
     <g className="st-now">
       <rect className="st-later" x={x} width={scale.right - x} height={rows.axis} />

@@ -1,16 +1,19 @@
-/** The words over an operation's bar, the longest form first: the picture takes the one that fits. */
+/** Candidate labels for an operation's bar, longest first. The diagram uses the first that fits. */
 import type { OperationRecord } from '../../../engine/index.ts';
-import { rupees } from '../../../words/format.ts';
-import { amountAsked, balanceTold, ticketText } from '../../told/phone-text.ts';
-import type { Tongue } from './tongue.ts';
+import { rupees } from '../../../i18n/format.ts';
+import { amountAsked, balanceInReply, ticketText } from '../../text/phone-text.ts';
+import type { DiagramTextContext } from './text-context.ts';
 
-export function operationForms(tongue: Tongue, record: OperationRecord): readonly string[] {
-  const host = tongue.scenario.clients[record.client]?.host ?? '';
-  const { head } = ticketText(tongue.words, record, host);
-  const told = balanceTold(record);
+export function operationForms(
+  context: DiagramTextContext,
+  record: OperationRecord,
+): readonly string[] {
+  const host = context.scenario.clients[record.client]?.host ?? '';
+  const { head } = ticketText(context.words, record, host);
+  const balance = balanceInReply(record);
   const amount =
-    record.op.f !== 'read' ? rupees(amountAsked(record)) : told === null ? '' : rupees(told);
-  // While it is open the ticket's head names the amount itself.
+    record.op.f !== 'read' ? rupees(amountAsked(record)) : balance === null ? '' : rupees(balance);
+  // A pending operation's heading already includes the amount.
   const long = record.outcome === null || amount === '' ? head : `${head} ${amount}`;
   return [long, amount, head].filter((form) => form !== '');
 }

@@ -1,10 +1,10 @@
-/** What lies under the mouse, in words beside it: a presenter points, and need not press. */
+/** A tooltip for the mark under the mouse, so that a presenter can point without clicking. */
 import { useEffect, useState } from 'react';
 import type { RefObject } from 'react';
-import { keyOf, markAt } from './marks.ts';
-import type { Mark, Picture } from './marks.ts';
+import { selectionKey, markAt } from './marks.ts';
+import type { DiagramMark, DiagramLayout } from './marks.ts';
 
-/** How far from a mark the mouse may be, in pixels. */
+/** Maximum distance from the mouse to a mark, in pixels. */
 const REACH = 9;
 
 interface Under {
@@ -20,8 +20,8 @@ export function Hover({
   marks,
 }: {
   readonly place: RefObject<HTMLElement | null>;
-  readonly picture: Picture;
-  readonly marks: readonly Mark[];
+  readonly picture: DiagramLayout;
+  readonly marks: readonly DiagramMark[];
 }) {
   const [under, setUnder] = useState<Under | null>(null);
   useEffect(() => {
@@ -33,8 +33,9 @@ export function Hover({
       const box = element.getBoundingClientRect();
       const [x, y] = [event.clientX - box.left, event.clientY - box.top];
       const chosen = markAt(picture, x, y, REACH);
-      const key = chosen && keyOf(chosen);
-      const mark = key === null ? undefined : marks.find((each) => keyOf(each.chosen) === key);
+      const key = chosen && selectionKey(chosen);
+      const mark =
+        key === null ? undefined : marks.find((each) => selectionKey(each.chosen) === key);
       if (key === null || !mark) return leave();
       setUnder((before) => (before?.key === key ? before : { key, x, y, text: mark.say() }));
     };
@@ -47,7 +48,7 @@ export function Hover({
   }, [place, picture, marks]);
   if (!under) return null;
   const { x, y, text } = under;
-  // Towards the middle, where there is room.
+  // Open the tooltip towards the middle of the diagram, where there is space.
   const side = x > picture.width / 2 ? { right: picture.width - x + 12 } : { left: x + 12 };
   const up =
     y > picture.rows.height / 2 ? { bottom: picture.rows.height - y + 12 } : { top: y + 12 };

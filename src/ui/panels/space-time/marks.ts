@@ -1,20 +1,25 @@
-/** Everything in the picture that can be chosen, where it lies, and what it is called. */
+/** Layout, hit testing and labels for the selectable marks of the space-time diagram. */
 import type { OperationRecord } from '../../../engine/index.ts';
-import type { Chosen, Woven, WovenMessage, WovenNote } from '../../../store/jobs/weaving.ts';
-import { distanceTo, rowsOf, slantOf, timeScale } from '../../../view/space-time.ts';
-import type { Rows, Slant, TimeScale } from '../../../view/space-time.ts';
-import { textWidth } from '../../../view/text-width.ts';
-import { fineMoment } from '../../../words/format.ts';
-import { sentenceOf } from '../../told/sentence.ts';
-import { operationName } from '../../told/parts.ts';
-import { ticketText } from '../../told/phone-text.ts';
-import type { Lines } from './lines.ts';
+import type {
+  DiagramSelection,
+  Diagram,
+  DiagramMessage,
+  DiagramNote,
+} from '../../../store/jobs/diagram-store.ts';
+import { distanceTo, layoutDiagramRows, slantOf, timeScale } from '../../../render/space-time.ts';
+import type { DiagramRows, Slant, TimeScale } from '../../../render/space-time.ts';
+import { textWidth } from '../../../render/text-width.ts';
+import { fineMoment } from '../../../i18n/format.ts';
+import { sentenceOf } from '../../text/sentence.ts';
+import { operationName } from '../../text/parts.ts';
+import { ticketText } from '../../text/phone-text.ts';
+import type { LifelineLayout } from './lifelines.ts';
 import { lineText, shortFate } from './message-text.ts';
-import { byId, endName, shortEndName } from './tongue.ts';
-import type { Tongue } from './tongue.ts';
+import { byId, endName, shortEndName } from './text-context.ts';
+import type { DiagramTextContext } from './text-context.ts';
 
 export interface PlacedMessage {
-  readonly message: WovenMessage;
+  readonly message: DiagramMessage;
   readonly slant: Slant;
 }
 export interface PlacedOperation {
@@ -25,17 +30,17 @@ export interface PlacedOperation {
   readonly open: boolean;
 }
 export interface PlacedNote {
-  readonly note: WovenNote;
+  readonly note: DiagramNote;
   readonly x: number;
   readonly y: number;
 }
 
-export interface Picture {
-  readonly woven: Woven;
-  readonly lines: Lines;
+export interface DiagramLayout {
+  readonly woven: Diagram;
+  readonly lines: LifelineLayout;
   readonly scale: TimeScale;
-  readonly rows: Rows;
-  /** Height of a letter, in pixels. */
+  readonly rows: DiagramRows;
+  /** Font size in pixels. */
   readonly letter: number;
   readonly width: number;
   readonly names: readonly string[];
@@ -45,34 +50,38 @@ export interface Picture {
   readonly yOf: (end: number) => number | null;
 }
 
-export interface Room {
+export interface DiagramSize {
   readonly width: number;
   readonly height: number;
   readonly letter: number;
 }
 
-/** The room beside the picture for each pair of answers that cannot both be right, in letters. */
-export const PRONG = 0.6;
+/** Width reserved to the right of the diagram for each pair of conflicting replies, in em. */
+export const CONFLICT_GUTTER = 0.6;
 
-/** Share of the width that names take at most. */
-const NAMES = 0.3;
+/** Maximum fraction of the width used by the row names. */
+const MAX_NAME_FRACTION = 0.3;
 
-/** Of these a message dies between its ends; all others meet it where it arrives. */
-const ON_THE_WAY: ReadonlySet<string> = new Set(['cut', 'loss', 'resent']);
+/** Reasons for which a message is dropped in transit. All other drops happen at the receiver. */
+const DROPPED_IN_TRANSIT: ReadonlySet<string> = new Set(['cut', 'loss', 'resent']);
 
-export function pictureOf(
-  woven: Woven,
-  lines: Lines,
+export function layoutDiagram(
+  diagram: Diagram,
+  lines: LifelineLayout,
   names: readonly string[],
-  { width, height, letter }: Room,
+  { width, height, letter }: DiagramSize,
   { lanes, clashes }: { readonly lanes: number; readonly clashes: number },
-): Picture {
+): DiagramLayout {
   const widest = Math.max(...names.map((name) => textWidth(name, 0.9 * letter)));
-  const left = Math.min(NAMES * width, widest + letter);
-  const { stretches, sight } = woven;
-  const edges = { left, right: width - (0.7 + PRONG * clashes) * letter, label: 5.6 * letter };
+  const left = Math.min(MAX_NAME_FRACTION * width, widest + letter);
+  const { stretches, sight } = diagram;
+  const edges = {
+    left,
+    right: width - (0.7 + CONFLICT_GUTTER * clashes) * letter,
+    label: 5.6 * letter,
+  };
   const scale = timeScale(stretches, sight.span, edges);
-  const rows = rowsOf(
+  const rows = layoutDiagramRows(
     lines.lines.map(({ kind }) => kind),
     letter,
     height,
@@ -80,34 +89,46 @@ export function pictureOf(
   );
   const heights = new Map(lines.lines.map(({ end }, i) => [end, rows.rows[i]!.y]));
   const yOf = (end: number): number | null => heights.get(end) ?? null;
-  const messages = woven.messages.flatMap((message) => {
+  const messages = diagram.messages.flatMap((message) => {
     const [y1, y2] = [yOf(message.from), yOf(message.to)];
     if (y1 === null || y2 === null) return [];
     const { death } = message;
-    const refused = death !== null && !ON_THE_WAY.has(death.why);
+    const refused = death !== null && !DROPPED_IN_TRANSIT.has(death.why);
     const cutY = death?.why === 'cut' ? cutBetween(lines, rows, message, death.at) : null;
     const slant = slantOf({ ...message, refused }, scale, [y1, y2, cutY], sight.until);
     return [{ message, slant }];
   });
-  const operations = woven.operations.flatMap((record) => {
+  const operations = diagram.operations.flatMap((record) => {
     const y = yOf(-1 - record.client);
     if (y === null) return [];
     const open = record.outcome === null || record.finishedAt > sight.until;
     const x2 = scale.x(open ? sight.until : record.finishedAt);
     return [{ record, x1: scale.x(record.invokedAt), x2, y, open }];
   });
-  const notes = woven.notes.flatMap((note) => {
+  const notes = diagram.notes.flatMap((note) => {
     const y = yOf(note.slot);
     return y === null ? [] : [{ note, x: scale.x(note.time), y }];
   });
-  return { woven, lines, scale, rows, letter, width, names, messages, operations, notes, yOf };
+  return {
+    woven: diagram,
+    lines,
+    scale,
+    rows,
+    letter,
+    width,
+    names,
+    messages,
+    operations,
+    notes,
+    yOf,
+  };
 }
 
-/** The height of the first cut between the ends of a message that died at `at`; null: none is drawn. */
+/** Returns the y of the first partition on the path of a message dropped at `at`, or null if none is drawn. */
 export function cutBetween(
-  { lines, partings }: Lines,
-  { rows }: Rows,
-  { from, to }: Pick<WovenMessage, 'from' | 'to'>,
+  { lines, partings }: LifelineLayout,
+  { rows }: DiagramRows,
+  { from, to }: Pick<DiagramMessage, 'from' | 'to'>,
   at: number,
 ): number | null {
   const [a, b] = [from, to].map((end) => lines.findIndex((line) => line.end === end));
@@ -120,69 +141,80 @@ export function cutBetween(
   return (rows[nearest.above]!.y + rows[nearest.above + 1]!.y) / 2;
 }
 
-export interface Mark {
-  readonly chosen: Chosen;
+export interface DiagramMark {
+  readonly chosen: DiagramSelection;
   readonly at: number;
-  /** In words; asked for one at a time, since a picture has hundreds. */
+  /** Returns the mark’s description. Lazy, because a diagram has hundreds of marks. */
   readonly say: () => string;
 }
 
-export const keyOf = (chosen: Chosen): string =>
+export const selectionKey = (chosen: DiagramSelection): string =>
   chosen.kind === 'note'
     ? `note ${chosen.of.time} ${chosen.of.slot}`
     : `${chosen.kind} ${chosen.id}`;
 
-export const noteChosen = ({ time, slot }: WovenNote): Chosen => ({
+export const noteSelection = ({ time, slot }: DiagramNote): DiagramSelection => ({
   kind: 'note',
   of: { time, slot },
 });
 
-/** All that a copy said at one moment. */
-export const noteText = (tongue: Tongue, { lines }: WovenNote): string =>
-  [...new Set(lines.map((line) => sentenceOf(tongue, line)))].join(' ');
+/** Joins the sentences of all events that a replica logged at one instant. */
+export const noteText = (context: DiagramTextContext, { lines }: DiagramNote): string =>
+  [...new Set(lines.map((line) => sentenceOf(context, line)))].join(' ');
 
-/** "Asha's payment of ₹400: Paid". */
-export function operationText(tongue: Tongue, record: OperationRecord): string {
-  const host = tongue.scenario.clients[record.client]?.host ?? '';
-  const { head, tail } = ticketText(tongue.words, record, host);
-  return `${operationName(tongue, record)}: ${[head, tail].filter(Boolean).join(', ')}`;
+/** Describes an operation and its result, e.g. "Asha's payment of ₹400: Paid". */
+export function operationResultText(context: DiagramTextContext, record: OperationRecord): string {
+  const host = context.scenario.clients[record.client]?.host ?? '';
+  const { head, tail } = ticketText(context.words, record, host);
+  return `${operationName(context, record)}: ${[head, tail].filter(Boolean).join(', ')}`;
 }
 
-/** All of them in order of time: what keys go through, and the table lists. */
-export function marksOf(tongue: Tongue, woven: Woven): readonly Mark[] {
-  const operations = byId(woven.operations);
-  const marks: Mark[] = [
-    ...woven.operations.map((record) => ({
+/** Returns all marks in time order, for keyboard navigation and the table view. */
+export function diagramMarks(
+  context: DiagramTextContext,
+  diagram: Diagram,
+): readonly DiagramMark[] {
+  const operations = byId(diagram.operations);
+  const marks: DiagramMark[] = [
+    ...diagram.operations.map((record) => ({
       chosen: { kind: 'operation', id: record.id } as const,
       at: record.invokedAt,
-      say: () => `${operationText(tongue, record)}.`,
+      say: () => `${operationResultText(context, record)}.`,
     })),
-    ...woven.messages.map((message) => ({
+    ...diagram.messages.map((message) => ({
       chosen: { kind: 'message', id: message.id } as const,
       at: message.sentAt,
-      say: () => `${lineText(tongue, operations, message)} (${shortFate(tongue, message)})`,
+      say: () => `${lineText(context, operations, message)} (${shortFate(context, message)})`,
     })),
-    ...woven.notes.map((note) => ({
-      chosen: noteChosen(note),
+    ...diagram.notes.map((note) => ({
+      chosen: noteSelection(note),
       at: note.time,
-      say: () => noteText(tongue, note),
+      say: () => noteText(context, note),
     })),
   ];
   return marks.toSorted((a, b) => a.at - b.at);
 }
 
-export const markText = ({ at, say }: Mark): string => `${fineMoment(at)}: ${say()}`;
+export const markText = ({ at, say }: DiagramMark): string => `${fineMoment(at)}: ${say()}`;
 
-/** What lies nearest to a point, within `reach` pixels; small things win over long ones. */
-export function markAt(picture: Picture, x: number, y: number, reach: number): Chosen | null {
+/**
+ * Returns the mark nearest to a point, or null if none is within `reach` pixels. Ties go to notes, then
+ * operations, then messages.
+ */
+export function markAt(
+  picture: DiagramLayout,
+  x: number,
+  y: number,
+  reach: number,
+): DiagramSelection | null {
   const { letter } = picture;
-  const found: { chosen: Chosen; far: number }[] = [];
+  const found: { chosen: DiagramSelection; far: number }[] = [];
   for (const { note, x: at, y: line } of picture.notes) {
-    found.push({ chosen: noteChosen(note), far: Math.hypot(x - at, y - line) });
+    found.push({ chosen: noteSelection(note), far: Math.hypot(x - at, y - line) });
   }
   for (const { record, x1, x2, y: line } of picture.operations) {
     const outside = Math.max(0, x1 - x, x - x2);
-    // Its words stand above it.
+    // The hit area includes the label above the bar.
     const above = Math.max(0, line - 1.6 * letter - y, y - line - 0.4 * letter);
     found.push({ chosen: { kind: 'operation', id: record.id }, far: Math.hypot(outside, above) });
   }
@@ -193,8 +225,12 @@ export function markAt(picture: Picture, x: number, y: number, reach: number): C
   return nearest && nearest.far <= reach ? nearest.chosen : null;
 }
 
-/** Narrower than this, places go by their short names. */
+/** Below this width in pixels, rows use short place names. */
 const NARROW = 480;
 
-export const namesOf = (tongue: Tongue, { lines }: Lines, width: number): readonly string[] =>
-  lines.map(({ end }) => (width < NARROW ? shortEndName : endName)(tongue, end));
+export const diagramRowNames = (
+  context: DiagramTextContext,
+  { lines }: LifelineLayout,
+  width: number,
+): readonly string[] =>
+  lines.map(({ end }) => (width < NARROW ? shortEndName : endName)(context, end));

@@ -1,4 +1,4 @@
-/** A message in words: in short for lists, and all that it says for whoever asks. */
+/** Describes messages: a short form for lists, and the full contents for the selected message. */
 import type {
   DynamoMessage,
   OperationRecord,
@@ -6,37 +6,47 @@ import type {
   ReplyMessage,
   Request,
 } from '../../../engine/index.ts';
-import type { ToldMessage, WovenMessage } from '../../../store/jobs/weaving.ts';
-import { list } from '../../../words/format.ts';
-import { fibreName } from '../../../words/names.ts';
-import { ticketText } from '../../told/phone-text.ts';
-import { byId, endName, whatOf, whatsOf } from './tongue.ts';
-import type { Operations, Tongue } from './tongue.ts';
+import type { DiagramMessageDetails, DiagramMessage } from '../../../store/jobs/diagram-store.ts';
+import { list } from '../../../i18n/format.ts';
+import { fibreName } from '../../../i18n/names.ts';
+import { ticketText } from '../../text/phone-text.ts';
+import { byId, endName, operationNameById, operationNamesByIds } from './text-context.ts';
+import type { OperationsById, DiagramTextContext } from './text-context.ts';
 
-/** "A copy of Asha's payment of ₹400". */
-export function shortText(tongue: Tongue, operations: Operations, message: WovenMessage): string {
-  const { says } = tongue.inside.feed;
+/** Short description of a message, e.g. "A copy of Asha's payment of ₹400". */
+export function shortText(
+  context: DiagramTextContext,
+  operations: OperationsById,
+  message: DiagramMessage,
+): string {
+  const { says: text } = context.inside.feed;
   const { messageClass, serves } = message;
-  if (serves === 0) return says.background[messageClass];
-  return says.messages[messageClass]({ what: whatOf(tongue, operations, serves) });
+  if (serves === 0) return text.background[messageClass];
+  return text.messages[messageClass]({ what: operationNameById(context, operations, serves) });
 }
 
-/** "BKC to Worli". */
-export const endsText = (tongue: Tongue, { from, to }: WovenMessage): string =>
-  tongue.says.between({ from: endName(tongue, from), to: endName(tongue, to) });
+/** Names the sender and receiver, e.g. "BKC to Worli". */
+export const endsText = (context: DiagramTextContext, { from, to }: DiagramMessage): string =>
+  context.says.between({ from: endName(context, from), to: endName(context, to) });
 
-/** "BKC to Worli: A copy of Asha's payment of ₹400". */
-export const lineText = (tongue: Tongue, operations: Operations, message: WovenMessage): string =>
-  `${endsText(tongue, message)}: ${shortText(tongue, operations, message)}`;
+/** One-line summary, e.g. "BKC to Worli: A copy of Asha's payment of ₹400". */
+export const lineText = (
+  context: DiagramTextContext,
+  operations: OperationsById,
+  message: DiagramMessage,
+): string => `${endsText(context, message)}: ${shortText(context, operations, message)}`;
 
-export function shortFate({ says }: Tongue, { fate, death }: WovenMessage): string {
-  return says.shortFate[fate === 'died' ? (death?.why ?? 'loss') : fate];
+export function shortFate(
+  { says: text }: DiagramTextContext,
+  { fate, death }: DiagramMessage,
+): string {
+  return text.shortFate[fate === 'died' ? (death?.why ?? 'loss') : fate];
 }
 
-export function fateText(tongue: Tongue, message: WovenMessage): string {
-  const { fate } = tongue.says;
+export function fateText(context: DiagramTextContext, message: DiagramMessage): string {
+  const { fate } = context.says;
   const { sentAt, dueAt, endedAt: at, death } = message;
-  const to = endName(tongue, message.to);
+  const to = endName(context, message.to);
   switch (message.fate) {
     case 'flying':
       return fate.flying({ due: dueAt });
@@ -46,7 +56,7 @@ export function fateText(tongue: Tongue, message: WovenMessage): string {
       return fate.delivered({ at, took: at - sentAt });
     case 'died': {
       if (!death) return '';
-      const { words, scenario } = tongue;
+      const { words, scenario } = context;
       const cable = words.theFibre({
         fibre: fibreName(words, scenario.fibres[death.fibre]?.id ?? ''),
       });
@@ -55,26 +65,26 @@ export function fateText(tongue: Tongue, message: WovenMessage): string {
   }
 }
 
-/** All that the chosen message says. */
-export function contentsText(tongue: Tongue, told: ToldMessage): string {
-  const { payload, message } = told;
-  const parts = new Contents(tongue, message, byId(told.operations));
+/** Describes the full payload of the selected message. */
+export function contentsText(context: DiagramTextContext, details: DiagramMessageDetails): string {
+  const { payload, message } = details;
+  const parts = new PayloadDescriber(context, message, byId(details.operations));
   if ('reply' in payload) return parts.reply(payload);
   if ('client' in payload) return parts.request(payload);
   return parts.between(payload);
 }
 
-class Contents {
-  private readonly tongue: Tongue;
-  private readonly message: WovenMessage;
-  private readonly operations: Operations;
+class PayloadDescriber {
+  private readonly tongue: DiagramTextContext;
+  private readonly message: DiagramMessage;
+  private readonly operations: OperationsById;
   private readonly ends: { readonly from: string; readonly to: string };
 
-  constructor(tongue: Tongue, message: WovenMessage, operations: Operations) {
-    this.tongue = tongue;
+  constructor(context: DiagramTextContext, message: DiagramMessage, operations: OperationsById) {
+    this.tongue = context;
     this.message = message;
     this.operations = operations;
-    this.ends = { from: endName(tongue, message.from), to: endName(tongue, message.to) };
+    this.ends = { from: endName(context, message.from), to: endName(context, message.to) };
   }
 
   request({ id }: Request): string {
@@ -82,47 +92,47 @@ class Contents {
   }
 
   reply({ id, reply }: ReplyMessage): string {
-    const { says, words, places } = this.tongue;
+    const { says: text, words, places } = this.tongue;
     const record = this.operations.get(id);
-    if (!record || reply.outcome === 'unknown') return says.says.replyUnknown(this.ends);
-    // What this very answer says: the phone may have stopped waiting for it.
+    if (!record || reply.outcome === 'unknown') return text.says.replyUnknown(this.ends);
+    // Use this reply's outcome, not the record's: the client may have timed out already.
     const answered: OperationRecord = { ...record, ...reply };
     const { head, tail } = ticketText(words, answered, places.hostAt(this.message.from) ?? '');
-    const told = [head, tail].filter((part) => part !== '').join(', ');
-    return says.says.reply({ ...this.ends, told });
+    const details = [head, tail].filter((part) => part !== '').join(', ');
+    return text.says.reply({ ...this.ends, told: details });
   }
 
-  /** Between copies. */
+  /** Describes a replica-to-replica message. */
   between(message: RaftMessage | DynamoMessage): string {
     const { ends } = this;
-    const { says } = this.tongue.says;
+    const { says: text } = this.tongue.says;
     switch (message.kind) {
       case 'request-vote':
-        return says.vote({ ...ends, term: message.term });
+        return text.vote({ ...ends, term: message.term });
       case 'request-vote-reply':
-        return says.voted({ ...ends, ...message });
+        return text.voted({ ...ends, ...message });
       case 'pre-vote':
-        return message.round > 0 ? says.canYouHear(ends) : says.preVote(ends);
+        return message.round > 0 ? text.canYouHear(ends) : text.preVote(ends);
       case 'pre-vote-reply':
-        return message.round > 0 ? says.hearYou(ends) : says.preVoted({ ...ends, ...message });
+        return message.round > 0 ? text.hearYou(ends) : text.preVoted({ ...ends, ...message });
       case 'append-entries':
         return this.entries(message);
       case 'append-entries-reply': {
         const { index, refused } = message;
-        return refused ? says.notAppended({ ...ends, index }) : says.appended({ ...ends, index });
+        return refused ? text.notAppended({ ...ends, index }) : text.appended({ ...ends, index });
       }
       case 'install-snapshot':
-        return says.snapshot({ ...ends, index: message.snapshot.index });
+        return text.snapshot({ ...ends, index: message.snapshot.index });
       case 'forward':
-        return says.forward({ ...ends, what: this.what(message.request.id) });
+        return text.forward({ ...ends, what: this.what(message.request.id) });
       case 'forward-reply': {
         const { outcome } = message.reply;
-        return says.forwardReply({ ...ends, what: this.what(message.id), ok: outcome === 'ok' });
+        return text.forwardReply({ ...ends, what: this.what(message.id), ok: outcome === 'ok' });
       }
       case 'read-index':
-        return says.readIndex({ ...ends, what: this.what(message.id), index: message.index });
+        return text.readIndex({ ...ends, what: this.what(message.id), index: message.index });
       case 'not-leader':
-        return says.notLeader({ ...ends, what: this.what(message.id) });
+        return text.notLeader({ ...ends, what: this.what(message.id) });
       case 'heartbeat':
       case 'pass-on':
       case 'pass-back':
@@ -146,63 +156,66 @@ class Contents {
     prevLogIndex,
     leaderCommit,
   }: RaftMessage & { kind: 'append-entries' }): string {
-    const { says } = this.tongue.says;
-    if (entries.length === 0) return says.beat({ ...this.ends, term, committed: leaderCommit });
+    const { says: text } = this.tongue.says;
+    if (entries.length === 0) return text.beat({ ...this.ends, term, committed: leaderCommit });
     const names = entries.map((entry) =>
-      entry.kind === 'command' ? this.what(entry.request.id) : says.entries[entry.kind],
+      entry.kind === 'command' ? this.what(entry.request.id) : text.entries[entry.kind],
     );
     const whats = list([...new Set(names)], this.tongue.words.and);
     const [first, last] = [prevLogIndex + 1, prevLogIndex + entries.length];
-    return says.append({ ...this.ends, whats, first, last, term });
+    return text.append({ ...this.ends, whats, first, last, term });
   }
 
   private dynamo(message: DynamoMessage): string {
-    const { ends, tongue } = this;
-    const { says } = tongue.says;
+    const { ends, tongue: context } = this;
+    const { says: text } = context.says;
     switch (message.kind) {
       case 'heartbeat':
-        return says.alive(ends);
+        return text.alive(ends);
       case 'pass-on':
-        return says.passOn({ ...ends, what: this.what(message.request.id) });
+        return text.passOn({ ...ends, what: this.what(message.request.id) });
       case 'pass-back': {
         const { outcome } = message.reply;
-        return says.forwardReply({ ...ends, what: this.what(message.id), ok: outcome === 'ok' });
+        return text.forwardReply({ ...ends, what: this.what(message.id), ok: outcome === 'ok' });
       }
       case 'read-request':
-        return says.readRequest({ ...ends, what: this.what(message.operation) });
+        return text.readRequest({ ...ends, what: this.what(message.operation) });
       case 'read-reply':
-        return says.readReply({ ...ends, ...this.version(message) });
+        return text.readReply({ ...ends, ...this.version(message) });
       case 'copy': {
-        const owner = tongue.places.hostOf(this.message.to, message.owner);
+        const owner = context.places.hostOf(this.message.to, message.owner);
         const version = this.version(message);
-        return owner === tongue.places.hostAt(this.message.to)
-          ? says.copy({ ...ends, ...version })
-          : says.hint({ ...ends, ...version, owner: tongue.places.nameOf(owner) });
+        return owner === context.places.hostAt(this.message.to)
+          ? text.copy({ ...ends, ...version })
+          : text.hint({ ...ends, ...version, owner: context.places.nameOf(owner) });
       }
       case 'copy-ack':
-        return says.copied({ ...ends, what: this.what(message.operation) });
+        return text.copied({ ...ends, what: this.what(message.operation) });
       case 'read-repair':
-        return says.repair({ ...ends, ...this.version(message) });
+        return text.repair({ ...ends, ...this.version(message) });
       case 'read-repair-ack':
-        return says.repaired(ends);
+        return text.repaired(ends);
       case 'handoff':
-        return says.handoff({ ...ends, whats: this.whats(message.versions) });
+        return text.handoff({ ...ends, whats: this.whats(message.versions) });
       case 'handoff-ack':
-        return says.handedOff({ ...ends, whats: whatsOf(tongue, this.operations, message.ids) });
+        return text.handedOff({
+          ...ends,
+          whats: operationNamesByIds(context, this.operations, message.ids),
+        });
       case 'merkle':
-        return says.compare(ends);
+        return text.compare(ends);
       case 'merkle-versions':
-        return says.exchange({ ...ends, whats: this.whats(message.versions) });
+        return text.exchange({ ...ends, whats: this.whats(message.versions) });
     }
   }
 
   private what(id: number): string {
-    return whatOf(this.tongue, this.operations, id);
+    return operationNameById(this.tongue, this.operations, id);
   }
 
   private whats(versions: readonly { readonly value: { readonly id: number } }[]): string {
     const ids = versions.map(({ value }) => value.id);
-    return whatsOf(this.tongue, this.operations, ids);
+    return operationNamesByIds(this.tongue, this.operations, ids);
   }
 
   private version({ version }: DynamoMessage & { kind: 'read-reply' | 'copy' | 'read-repair' }): {

@@ -1,6 +1,6 @@
-/** From the evidence to the picture of all messages, which shows it. */
+/** Menu row that opens the space-time diagram, focused on the given violation if any. */
 import type { FoundViolation } from '../../../engine/index.ts';
-import { pointAt } from '../../../store/jobs/weaving.ts';
+import { focusDiagramOn } from '../../../store/jobs/diagram-store.ts';
 import { useShell } from '../../base/context.ts';
 import { PanelRow } from '../panel-row.tsx';
 import { rows } from './rows.ts';
@@ -8,7 +8,7 @@ import { rows } from './rows.ts';
 export function MessagesRow({ about }: { readonly about?: FoundViolation }) {
   const { app } = useShell();
   const open = (): void => {
-    pointAt(app, about ?? null);
+    focusDiagramOn(app, about ?? null);
     app.actions.openPanel('space-time');
   };
   return <PanelRow panel="space-time" row={rows['space-time']} open={open} />;

@@ -1,25 +1,25 @@
-/** What people asked for, as bars on their lines with their words. */
-import { textWidth } from '../../../view/text-width.ts';
+/** Draws client operations as labelled bars on the clients' rows. */
+import { textWidth } from '../../../render/text-width.ts';
 import { MarkShape } from '../../base/icons/icons.tsx';
-import { ticketText } from '../../told/phone-text.ts';
+import { ticketText } from '../../text/phone-text.ts';
 import { operationForms } from './forms.ts';
-import type { Picture } from './marks.ts';
-import type { Tongue } from './tongue.ts';
+import type { DiagramLayout } from './marks.ts';
+import type { DiagramTextContext } from './text-context.ts';
 
-export interface Part {
-  readonly picture: Picture;
-  readonly tongue: Tongue;
+export interface DiagramLayerProps {
+  readonly picture: DiagramLayout;
+  readonly tongue: DiagramTextContext;
 }
 
-/** The thickness of a bar, in letters. */
+/** Thickness of an operation bar, in em. */
 export const BAR = 0.55;
-/** The mark before the words, and the gap after them. */
+/** Width of the status icon before a label, and the gap after the label, in em. */
 const MARK = 1.3;
 const GAP = 0.6;
 
-export function Operations({ picture }: Pick<Part, 'picture'>) {
-  const { operations, letter, woven } = picture;
-  const { chosen } = woven.sight;
+export function OperationBars({ picture }: Pick<DiagramLayerProps, 'picture'>) {
+  const { operations, letter, woven: diagram } = picture;
+  const { chosen } = diagram.sight;
   const thick = BAR * letter;
   return operations.map(({ record, x1, x2, y }) => {
     const is = chosen?.kind === 'operation' && chosen.id === record.id;
@@ -31,46 +31,46 @@ export function Operations({ picture }: Pick<Part, 'picture'>) {
   });
 }
 
-interface Worded {
+interface PlacedLabel {
   readonly id: number;
   readonly x: number;
   readonly y: number;
   readonly mark: ReturnType<typeof ticketText>['mark'];
-  /** Undefined: there is room for the mark alone. */
+  /** Undefined if only the status icon fits. */
   readonly text: string | undefined;
 }
 
-/** Over its bar, or as far left of it as the picture's edge or the next words ask. */
-function worded({ picture, tongue }: Part): readonly Worded[] {
+/** Places each label above its bar, shifted left as needed to clear the right edge or the next label. */
+function placeLabels({ picture, tongue: context }: DiagramLayerProps): readonly PlacedLabel[] {
   const { operations, letter, scale } = picture;
-  const found: Worded[] = [];
+  const found: PlacedLabel[] = [];
   const wide = (form: string): number => textWidth(form, 0.95 * letter) + MARK * letter;
-  /** By line, where the words of the one after it begin. */
+  /** For each row (by y), the x where the following operation's label begins. */
   const edges = new Map<number, number>();
   operations.toReversed().forEach(({ record, x1, y, open }, i) => {
     const seen = open ? { ...record, outcome: null } : record;
-    const forms = operationForms(tongue, seen);
+    const forms = operationForms(context, seen);
     const before = operations.slice(0, -1 - i).findLast((other) => other.y === y);
     const edge = edges.get(y) ?? scale.right;
     const over = Math.max(scale.left + 2, x1);
-    // The one before has its shortest words, at least.
-    const shortest = before ? operationForms(tongue, before.record).at(-1) : undefined;
+    // Reserve room for at least the shortest label of the previous operation.
+    const shortest = before ? operationForms(context, before.record).at(-1) : undefined;
     const taken = before && shortest ? before.x1 + wide(shortest) + GAP * letter : scale.left + 2;
     const from = Math.min(over, Math.max(scale.left + 2, taken));
     const text = forms.find((form) => wide(form) <= edge - from);
     const x = text === undefined ? over : Math.min(over, edge - wide(text));
     if (edge - x < 1.1 * letter) return;
-    const host = tongue.scenario.clients[record.client]?.host ?? '';
-    found.push({ id: record.id, x, y, text, mark: ticketText(tongue.words, seen, host).mark });
+    const host = context.scenario.clients[record.client]?.host ?? '';
+    found.push({ id: record.id, x, y, text, mark: ticketText(context.words, seen, host).mark });
     edges.set(y, x - GAP * letter);
   });
   return found;
 }
 
-/** On top of everything: a line that runs through words leaves them legible. */
-export function OperationWords(props: Part) {
+/** Operation labels. Drawn last so that lines crossing them leave them legible. */
+export function OperationBarLabels(props: DiagramLayerProps) {
   const { letter } = props.picture;
-  return worded(props).map(({ id, x, y, mark, text }) => (
+  return placeLabels(props).map(({ id, x, y, mark, text }) => (
     <g key={id} className="st-words" data-mark={mark}>
       <g
         className="st-mark"

@@ -1,4 +1,4 @@
-import type { Rows } from '../record.ts';
+import type { PanelMenuRows } from '../panel-types.ts';
 
 export const rows = {
   'space-time': {
@@ -15,4 +15,4 @@ export const rows = {
       hi: { title: 'Space-time diagram', means: 'Replica के बीच हर मैसेज की एक लाइन, उसकी वजह के साथ' },
     },
   },
-} satisfies Rows;
+} satisfies PanelMenuRows;

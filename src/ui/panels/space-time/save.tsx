@@ -1,14 +1,18 @@
-/** The same for other tools, as files. */
+/** Buttons that export the trace as a file for other tools. */
 import { useState } from 'react';
 import { traceFile } from '../../../store/jobs/trace-file.ts';
-import type { TraceFormat, Woven } from '../../../store/jobs/weaving.ts';
-import { personName } from '../../../words/names.ts';
+import type { TraceFormat, Diagram } from '../../../store/jobs/diagram-store.ts';
+import { personName } from '../../../i18n/names.ts';
 import { saveFile } from '../../base/save-file.ts';
 import { useShell } from '../../base/context.ts';
-import type { Tongue } from './tongue.ts';
+import type { DiagramTextContext } from './text-context.ts';
 
-/** By id: a trace has no page around it that would tell who that is. */
-function idNames({ words, scenario, places }: Tongue): Readonly<Record<string, string>> {
+/** Maps host and client ids to display names, so that an exported trace is readable by itself. */
+function idNames({
+  words,
+  scenario,
+  places,
+}: DiagramTextContext): Readonly<Record<string, string>> {
   return Object.fromEntries([
     ...scenario.hosts.map(({ id }) => [id, places.nameOf(id)]),
     ...scenario.clients.map(({ id }) => [id, personName(words, id)]),
@@ -17,15 +21,21 @@ function idNames({ words, scenario, places }: Tongue): Readonly<Record<string, s
 
 const FORMATS = ['json', 'log'] as const satisfies readonly TraceFormat[];
 
-export function Save({ tongue, woven }: { readonly tongue: Tongue; readonly woven: Woven }) {
+export function Save({
+  tongue: context,
+  woven: diagram,
+}: {
+  readonly tongue: DiagramTextContext;
+  readonly woven: Diagram;
+}) {
   const { app } = useShell();
-  const { save } = tongue.says;
+  const { save } = context.says;
   const [writing, setWriting] = useState(false);
   const [failed, setFailed] = useState(false);
   const write = (format: TraceFormat) => (): void => {
     setFailed(false);
     setWriting(true);
-    traceFile(app, format, woven.stretches[0]?.from ?? 0, idNames(tongue))
+    traceFile(app, format, diagram.stretches[0]?.from ?? 0, idNames(context))
       .then((file) => saveFile(file.name, file))
       .catch(() => setFailed(true))
       .finally(() => setWriting(false));

@@ -1,110 +1,123 @@
-/** The space-time diagram of the run on screen, with its controls, its table and what is chosen in it. */
+/** The space-time panel: the diagram of the current run, its controls, table view and selection details. */
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/shallow';
 import type { MessageClass } from '../../../engine/index.ts';
-import { SPAN_MAX, SPAN_MIN, lastScene, weaveOf } from '../../../store/jobs/weaving.ts';
-import type { Weave, Woven } from '../../../store/jobs/weaving.ts';
-import { loadInside } from '../../../words/load-inside.ts';
-import { loadSpaceTime } from '../../../words/load-space-time.ts';
-import type { WordsLanguage } from '../../../words/load.ts';
-import { lookedAt } from '../../../store/run/looked.ts';
-import { placesOf } from '../../told/places.ts';
-import { slotsOf } from '../../told/slots.ts';
-import { AboutSight } from '../sight-told.tsx';
-import { useApp, useShell, useWords } from '../../base/context.ts';
-import { usePanelPart } from '../../base/late.ts';
+import {
+  SPAN_MAX,
+  SPAN_MIN,
+  lastScene,
+  diagramStoreOf,
+} from '../../../store/jobs/diagram-store.ts';
+import type { DiagramStore, Diagram } from '../../../store/jobs/diagram-store.ts';
+import { loadInside } from '../../../i18n/load-inside.ts';
+import { loadSpaceTime } from '../../../i18n/load-space-time.ts';
+import type { Language } from '../../../i18n/load.ts';
+import { focusOf } from '../../../store/run/focus.ts';
+import { placesOf } from '../../text/places.ts';
+import { slotsOf } from '../../text/slots.ts';
+import { FocusNote } from '../focus-notes.tsx';
+import { useApp, useShell, useMessages } from '../../base/context.ts';
+import { usePanelChunk } from '../../base/lazy.ts';
 import { linkTerms } from '../../base/terms.tsx';
 import { Save } from './save.tsx';
-import { Stage, useMoves } from './stage.tsx';
+import { DiagramViewport, useDiagramPanZoom } from './viewport.tsx';
 import { MarkTable } from './table.tsx';
-import { ToldPart } from './told.tsx';
-import { endName } from './tongue.ts';
-import type { Tongue } from './tongue.ts';
+import { SelectedMarkDetails } from './selection-details.tsx';
+import { endName } from './text-context.ts';
+import type { DiagramTextContext } from './text-context.ts';
 import './space-time.css';
 
-const loadWords = async (language: WordsLanguage) => {
-  const [inside, says] = await Promise.all([loadInside(language), loadSpaceTime(language)]);
-  return { inside, says };
+const loadWords = async (language: Language) => {
+  const [inside, text] = await Promise.all([loadInside(language), loadSpaceTime(language)]);
+  return { inside, says: text };
 };
 
 export function SpaceTimeView() {
-  const loaded = usePanelPart(loadWords);
+  const loaded = usePanelChunk(loadWords);
   return loaded && <SpaceTime {...loaded} />;
 }
 
-function SpaceTime({ inside, says }: Awaited<ReturnType<typeof loadWords>>) {
-  const words = useWords();
+function SpaceTime({ inside, says: text }: Awaited<ReturnType<typeof loadWords>>) {
+  const words = useMessages();
   const { app } = useShell();
   const scenario = useApp((state) => state.scenario);
-  const weave = weaveOf(app);
-  useEffect(() => weave.open(), [weave]);
-  const [woven, reached, failed] = useStore(
-    weave.store,
+  const diagramStore = diagramStoreOf(app);
+  useEffect(() => diagramStore.open(), [diagramStore]);
+  const [diagram, reached, failed] = useStore(
+    diagramStore.store,
     useShallow((state) => [state.woven, state.reached, state.failed]),
   );
-  const tongue = useMemo(
-    (): Tongue => ({ words, inside, says, scenario, places: placesOf(words, scenario) }),
-    [words, inside, says, scenario],
+  const context = useMemo(
+    (): DiagramTextContext => ({
+      words,
+      inside,
+      says: text,
+      scenario,
+      places: placesOf(words, scenario),
+    }),
+    [words, inside, text, scenario],
   );
   const [wide, setWide] = useState(false);
   const enlarge = (large: boolean): void => {
     setWide(large);
-    // On a phone a notice would cover the panel's title and its way out.
+    // On a phone, a notice would cover the panel's title and close button.
     if (large) app.actions.dismissNotice();
   };
   const [asTable, setAsTable] = useState(false);
   return (
     <div className="space-time" data-wide={wide || undefined}>
       <div className="st-main">
-        <p className="second st-means">{linkTerms(says.means)}</p>
-        <AboutSight />
-        <Tools tongue={tongue} weave={weave} wide={wide} onWide={enlarge}>
+        <p className="second st-means">{linkTerms(text.means)}</p>
+        <FocusNote />
+        <Tools tongue={context} weave={diagramStore} wide={wide} onWide={enlarge}>
           <button
             type="button"
             className="toggle"
             aria-pressed={asTable}
             onClick={() => setAsTable(!asTable)}
           >
-            {says.table}
+            {text.table}
           </button>
         </Tools>
-        {failed && <p role="alert">{says.failed}</p>}
-        {reached !== null && <p className="second">{says.reading({ at: reached })}</p>}
-        {woven && !asTable && <Stage tongue={tongue} weave={weave} woven={woven} wide={wide} />}
-        {woven && asTable && <MarkTable tongue={tongue} weave={weave} woven={woven} />}
-        {woven && <Since tongue={tongue} weave={weave} woven={woven} />}
-        {woven && <LeftOutLine tongue={tongue} woven={woven} />}
+        {failed && <p role="alert">{text.failed}</p>}
+        {reached !== null && <p className="second">{text.reading({ at: reached })}</p>}
+        {diagram && !asTable && (
+          <DiagramViewport tongue={context} weave={diagramStore} woven={diagram} wide={wide} />
+        )}
+        {diagram && asTable && <MarkTable tongue={context} weave={diagramStore} woven={diagram} />}
+        {diagram && <IdleHint tongue={context} weave={diagramStore} woven={diagram} />}
+        {diagram && <LeftOutLine tongue={context} woven={diagram} />}
       </div>
       <div className="st-aside">
-        <ToldPart tongue={tongue} weave={weave} woven={woven} />
-        <Filters tongue={tongue} weave={weave} />
-        {woven && <Save tongue={tongue} woven={woven} />}
+        <SelectedMarkDetails tongue={context} weave={diagramStore} woven={diagram} />
+        <Filters tongue={context} weave={diagramStore} />
+        {diagram && <Save tongue={context} woven={diagram} />}
       </div>
     </div>
   );
 }
 
 function Tools(props: {
-  readonly tongue: Tongue;
-  readonly weave: Weave;
+  readonly tongue: DiagramTextContext;
+  readonly weave: DiagramStore;
   readonly wide: boolean;
   readonly onWide: (wide: boolean) => void;
   readonly children: React.ReactNode;
 }) {
-  const { says } = props.tongue;
-  const { weave, wide } = props;
+  const { says: text } = props.tongue;
+  const { weave: diagramStore, wide } = props;
   const [span, end] = useStore(
-    weave.store,
+    diagramStore.store,
     useShallow((state) => [state.span, state.end]),
   );
-  const { onZoom } = useMoves(weave, null);
+  const { onZoom } = useDiagramPanZoom(diagramStore, null);
   return (
     <div className="st-tools">
       <button
         type="button"
         className="toggle"
-        aria-label={says.farther}
+        aria-label={text.farther}
         disabled={span * 2 > SPAN_MAX}
         onClick={() => onZoom(0.5)}
       >
@@ -113,7 +126,7 @@ function Tools(props: {
       <button
         type="button"
         className="toggle"
-        aria-label={says.nearer}
+        aria-label={text.nearer}
         disabled={span / 2 < SPAN_MIN}
         onClick={() => onZoom(2)}
       >
@@ -123,9 +136,9 @@ function Tools(props: {
         type="button"
         className="toggle"
         aria-pressed={end === null}
-        onClick={() => weave.set({ end: null })}
+        onClick={() => diagramStore.set({ end: null })}
       >
-        {says.follow}
+        {text.follow}
       </button>
       <button
         type="button"
@@ -133,7 +146,7 @@ function Tools(props: {
         aria-pressed={wide}
         onClick={() => props.onWide(!wide)}
       >
-        {says.wide}
+        {text.wide}
       </button>
       {props.children}
     </div>
@@ -142,24 +155,30 @@ function Tools(props: {
 
 const KINDS: readonly MessageClass[] = ['request', 'copy', 'answer', 'vote', 'repair', 'beat'];
 
-function Filters({ tongue, weave }: { readonly tongue: Tongue; readonly weave: Weave }) {
-  const { says, scenario } = tongue;
+function Filters({
+  tongue: context,
+  weave: diagramStore,
+}: {
+  readonly tongue: DiagramTextContext;
+  readonly weave: DiagramStore;
+}) {
+  const { says: text, scenario } = context;
   const [kinds, line, folded, operation] = useStore(
-    weave.store,
+    diagramStore.store,
     useShallow((state) => [state.kinds, state.line, state.folded, state.operation]),
   );
-  const people = useStore(weave.store, (state) => state.woven?.sight.people);
+  const people = useStore(diagramStore.store, (state) => state.woven?.sight.people);
   const toggle = (kind: MessageClass) => {
     const next = kinds.includes(kind) ? kinds.filter((one) => one !== kind) : [...kinds, kind];
-    weave.set({ kinds: KINDS.filter((one) => next.includes(one)) });
+    diagramStore.set({ kinds: KINDS.filter((one) => next.includes(one)) });
   };
   const ends = [
-    ...slotsOf(scenario, lookedAt(scenario).service),
+    ...slotsOf(scenario, focusOf(scenario).service),
     ...(people ?? []).map((client) => -1 - client),
   ];
   return (
     <fieldset className="st-filters">
-      <legend>{says.show}</legend>
+      <legend>{text.show}</legend>
       {KINDS.map((kind) => (
         <button
           key={kind}
@@ -168,57 +187,73 @@ function Filters({ tongue, weave }: { readonly tongue: Tongue; readonly weave: W
           aria-pressed={kinds.includes(kind)}
           onClick={() => toggle(kind)}
         >
-          {says.kinds[kind]}
+          {text.kinds[kind]}
         </button>
       ))}
       <button
         type="button"
         className="toggle"
         aria-pressed={folded}
-        onClick={() => weave.set({ folded: !folded })}
+        onClick={() => diagramStore.set({ folded: !folded })}
       >
-        {says.fold}
+        {text.fold}
       </button>
       <label>
-        <span className="sr-only">{says.line}</span>
+        <span className="sr-only">{text.line}</span>
         <select
           value={line ?? ''}
           onChange={(event) =>
-            weave.set({ line: event.target.value === '' ? null : Number(event.target.value) })
+            diagramStore.set({
+              line: event.target.value === '' ? null : Number(event.target.value),
+            })
           }
         >
-          <option value="">{says.everybody}</option>
+          <option value="">{text.everybody}</option>
           {ends.map((end) => (
             <option key={end} value={end}>
-              {endName(tongue, end)}
+              {endName(context, end)}
             </option>
           ))}
         </select>
       </label>
       {operation !== 0 && (
-        <button type="button" className="button quiet" onClick={() => weave.set({ operation: 0 })}>
-          {says.whole}
+        <button
+          type="button"
+          className="button quiet"
+          onClick={() => diagramStore.set({ operation: 0 })}
+        >
+          {text.whole}
         </button>
       )}
     </fieldset>
   );
 }
 
-/** Says why a picture that follows the run stands still. */
-function Since(props: { readonly tongue: Tongue; readonly weave: Weave; readonly woven: Woven }) {
+/** Explains why the diagram is not scrolling although it follows the run. */
+function IdleHint(props: {
+  readonly tongue: DiagramTextContext;
+  readonly weave: DiagramStore;
+  readonly woven: Diagram;
+}) {
   const { until } = props.woven.sight;
   const follows = useStore(props.weave.store, ({ end }) => end === null);
   const still = useApp((state) => lastScene(state) === until);
   return follows && still && <p className="second">{props.tongue.says.since}</p>;
 }
 
-/** What the picture does not draw, and how many. */
-function LeftOutLine({ tongue, woven }: { readonly tongue: Tongue; readonly woven: Woven }) {
-  const { leftOut: says } = tongue.says;
-  const { leftOut } = woven;
+/** Lists how many items the diagram omits, by reason. */
+function LeftOutLine({
+  tongue: context,
+  woven: diagram,
+}: {
+  readonly tongue: DiagramTextContext;
+  readonly woven: Diagram;
+}) {
+  const { leftOut: text } = context.says;
+  const { leftOut } = diagram;
   const kinds = ['people', 'kinds', 'folded', 'many'] as const;
-  const told = kinds.flatMap((kind) =>
-    leftOut[kind] === 0 ? [] : [says[kind]({ n: leftOut[kind] })],
+  const sentences = kinds.flatMap((kind) =>
+    leftOut[kind] === 0 ? [] : [text[kind]({ n: leftOut[kind] })],
   );
-  return <p className="second st-left-out">{told.join(' ')}</p>;
+  return <p className="second st-left-out">{sentences.join(' ')}</p>;
 }

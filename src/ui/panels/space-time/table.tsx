@@ -1,44 +1,44 @@
-/** The picture as a table: every mark in order of time, each a button that chooses it. */
+/** Table view of the space-time diagram: one row per mark, newest first, with a button to select it. */
 import { useMemo, useState } from 'react';
-import type { Weave, Woven } from '../../../store/jobs/weaving.ts';
-import { fineMoment } from '../../../words/format.ts';
-import { keyOf, marksOf } from './marks.ts';
-import type { Tongue } from './tongue.ts';
+import type { DiagramStore, Diagram } from '../../../store/jobs/diagram-store.ts';
+import { fineMoment } from '../../../i18n/format.ts';
+import { selectionKey, diagramMarks } from './marks.ts';
+import type { DiagramTextContext } from './text-context.ts';
 
-/** Rows at once: nobody reads a crowd's hundreds. */
+/** Rows shown per page. A run with many clients has hundreds of marks. */
 const PAGE = 50;
 
 export function MarkTable(props: {
-  readonly tongue: Tongue;
-  readonly weave: Weave;
-  readonly woven: Woven;
+  readonly tongue: DiagramTextContext;
+  readonly weave: DiagramStore;
+  readonly woven: Diagram;
 }) {
-  const { tongue, weave, woven } = props;
-  const { says } = tongue;
-  const marks = useMemo(() => marksOf(tongue, woven).toReversed(), [tongue, woven]);
+  const { tongue: context, weave: diagramStore, woven: diagram } = props;
+  const { says: text } = context;
+  const marks = useMemo(() => diagramMarks(context, diagram).toReversed(), [context, diagram]);
   const [shown, setShown] = useState(PAGE);
-  const now = woven.sight.chosen && keyOf(woven.sight.chosen);
-  if (marks.length === 0) return <p>{says.empty}</p>;
+  const now = diagram.sight.chosen && selectionKey(diagram.sight.chosen);
+  if (marks.length === 0) return <p>{text.empty}</p>;
   return (
     <div className="table-place">
       <table className="st-table">
-        <caption className="sr-only">{says.label}</caption>
+        <caption className="sr-only">{text.label}</caption>
         <thead>
           <tr>
-            <th scope="col">{says.heads.when}</th>
-            <th scope="col">{says.heads.what}</th>
+            <th scope="col">{text.heads.when}</th>
+            <th scope="col">{text.heads.what}</th>
           </tr>
         </thead>
         <tbody>
           {marks.slice(0, shown).map(({ at, say, chosen }) => (
-            <tr key={keyOf(chosen)}>
+            <tr key={selectionKey(chosen)}>
               <th scope="row">{fineMoment(at)}</th>
               <td>
                 <button
                   type="button"
                   className="st-link"
-                  aria-pressed={keyOf(chosen) === now}
-                  onClick={() => weave.set({ chosen })}
+                  aria-pressed={selectionKey(chosen) === now}
+                  onClick={() => diagramStore.set({ chosen })}
                 >
                   {say()}
                 </button>
@@ -49,7 +49,7 @@ export function MarkTable(props: {
       </table>
       {marks.length > shown && (
         <button type="button" className="link" onClick={() => setShown(shown + PAGE)}>
-          {says.more({ n: Math.min(PAGE, marks.length - shown) })}
+          {text.more({ n: Math.min(PAGE, marks.length - shown) })}
         </button>
       )}
     </div>

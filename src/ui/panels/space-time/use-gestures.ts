@@ -1,24 +1,24 @@
 /**
- * Hands on the picture: a drag sideways moves it in time, a pinch or the wheel with Ctrl brings it
- * closer, a press chooses what lies nearest. Up and down stay the panel's.
+ * Pointer gestures on the diagram: a horizontal drag pans, a pinch or Ctrl+wheel zooms, a tap selects the nearest
+ * mark. Vertical scrolling is left to the panel.
  */
 import { useEffect, useLayoutEffect, useRef } from 'react';
 import type { RefObject } from 'react';
 
 export interface Gestures {
   readonly onPress: (x: number, y: number, coarse: boolean) => void;
-  /** By so many pixels to the right. */
+  /** `by` is the distance dragged to the right, in pixels. */
   readonly onDrag: (by: number) => void;
-  /** By so much: above 1 = closer. */
+  /** `by` is the zoom factor; above 1 zooms in. */
   readonly onZoom: (by: number) => void;
 }
 
-/** A hand that moves less has pressed. */
-const SLACK = 6;
-/** Powers of two per pixel of wheel. */
+/** A pointer that moves fewer pixels than this counts as a tap, not a drag. */
+const TAP_TOLERANCE = 6;
+/** Zoom per pixel of wheel movement, as an exponent of two. */
 const WHEEL = 1 / 200;
-/** Zooms that are told at once: the picture is asked for anew each time. */
-const NOTCH = 1.15;
+/** Zoom changes accumulate up to this factor before being reported, because each report rebuilds the diagram. */
+const MIN_ZOOM_STEP = 1.15;
 
 interface Finger {
   readonly x: number;
@@ -46,7 +46,7 @@ export function useGestures(place: RefObject<HTMLElement | null>, gestures: Gest
     };
     const zoomBy = (by: number): void => {
       zoom *= by;
-      if (zoom < NOTCH && zoom > 1 / NOTCH) return;
+      if (zoom < MIN_ZOOM_STEP && zoom > 1 / MIN_ZOOM_STEP) return;
       now.current.onZoom(zoom);
       zoom = 1;
     };
@@ -66,7 +66,7 @@ export function useGestures(place: RefObject<HTMLElement | null>, gestures: Gest
         if (wide > 0) zoomBy(apart() / wide);
         return;
       }
-      if (!moved && Math.hypot(here.x - before.x, here.y - before.y) < SLACK) return;
+      if (!moved && Math.hypot(here.x - before.x, here.y - before.y) < TAP_TOLERANCE) return;
       if (!moved) element.setPointerCapture?.(event.pointerId);
       moved = true;
       fingers.set(event.pointerId, here);

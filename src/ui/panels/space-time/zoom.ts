@@ -1,34 +1,42 @@
-/** The picture closer or farther: what somebody looks at stays where it is. */
-import { SPAN_MAX, SPAN_MIN } from '../../../store/jobs/weaving.ts';
-import type { Look, Told, Weaving } from '../../../store/jobs/weaving.ts';
-import { timeScale } from '../../../view/space-time.ts';
+import { SPAN_MAX, SPAN_MIN } from '../../../store/jobs/diagram-store.ts';
+import type {
+  DiagramSettings,
+  MarkDetails,
+  DiagramStoreState,
+} from '../../../store/jobs/diagram-store.ts';
+import { timeScale } from '../../../render/space-time.ts';
 
 const MIDDLE = 0.5;
 
-function momentOf(told: Told): number {
-  switch (told.kind) {
+function momentOf(details: MarkDetails): number {
+  switch (details.kind) {
     case 'message':
-      return told.message.sentAt;
+      return details.message.sentAt;
     case 'operation':
-      return told.operation.invokedAt;
+      return details.operation.invokedAt;
     case 'note':
-      return told.note.time;
+      return details.note.time;
   }
 }
 
 /**
- * By so much, above 1 = closer. What is chosen keeps its place, else the middle does; where the picture
- * follows the run, its latest moment. `last`: the latest moment that may be shown.
+ * Returns the time window after zooming by the factor `by` (above 1 zooms in). The zoom is anchored at the
+ * selected mark, else at the centre, or at the latest time if the diagram follows the run. `last` is the latest
+ * time that may be shown.
  */
-export function zoomed(weaving: Weaving, by: number, last: number): Pick<Look, 'span' | 'end'> {
-  const { span, end, woven } = weaving;
+export function zoomDiagramWindow(
+  state: DiagramStoreState,
+  by: number,
+  last: number,
+): Pick<DiagramSettings, 'span' | 'end'> {
+  const { span, end, woven: diagram } = state;
   const next = Math.round(Math.min(SPAN_MAX, Math.max(SPAN_MIN, span / by)));
-  if (end === null || !woven) return { span: next, end };
-  const { stretches, sight, told } = woven;
+  if (end === null || !diagram) return { span: next, end };
+  const { stretches, sight, told: details } = diagram;
   const scale = timeScale(stretches, sight.span, { left: 0, right: 1, label: 1 });
-  const chosen = told ? scale.x(momentOf(told)) : MIDDLE;
-  const still = chosen >= 0 && chosen <= 1 ? chosen : MIDDLE;
-  const right = still + ((1 - still) * next) / sight.span;
+  const chosen = details ? scale.x(momentOf(details)) : MIDDLE;
+  const anchor = chosen >= 0 && chosen <= 1 ? chosen : MIDDLE;
+  const right = anchor + ((1 - anchor) * next) / sight.span;
   const until = right <= 1 ? scale.time(right) : sight.until + (right - 1) * sight.span;
   return { span: next, end: until >= last ? null : Math.round(until) };
 }

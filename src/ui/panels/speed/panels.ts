@@ -1,6 +1,6 @@
-import type { Panels } from '../record.ts';
+import type { PanelSources } from '../panel-types.ts';
 import { SpeedPanel } from './speed.tsx';
 
-export const panels: Panels = {
+export const panels: PanelSources = {
   speed: SpeedPanel,
 };

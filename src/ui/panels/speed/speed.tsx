@@ -1,12 +1,12 @@
-/** Speed: Auto, or one of five presets. Choosing one ends Auto. */
-import { useActions, useApp, useWords } from '../../base/context.ts';
-import { factor } from '../../../words/format.ts';
+/** Playback speed panel: Auto or one of five presets. Choosing a preset turns Auto off. */
+import { useActions, useApp, useMessages } from '../../base/context.ts';
+import { factor } from '../../../i18n/format.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 
 const PRESETS = [1 / 25, 1 / 4, 1, 10, 100];
 
 export function SpeedPanel() {
-  const words = useWords();
+  const words = useMessages();
   const actions = useActions();
   const speed = useApp((state) => state.speed);
   return (

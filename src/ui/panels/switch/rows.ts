@@ -1,4 +1,4 @@
-import type { Rows } from '../record.ts';
+import type { PanelMenuRows } from '../panel-types.ts';
 
 export const rows = {
   switch: {
@@ -10,4 +10,4 @@ export const rows = {
       hi: { title: 'चलते रन में mode बदलिए', means: 'इसी पल से, दोबारा चलाए बिना' },
     },
   },
-} satisfies Rows;
+} satisfies PanelMenuRows;

@@ -1,32 +1,32 @@
 /**
- * Another rule from this moment on, while the network may be cut: a hand's act, and not the choice of a
- * rule, which plays the run again from its start.
+ * Panel that switches mode from the current time on, even during a partition. The switch is an intervention; the
+ * mode selector, in contrast, replays the run from the start.
  */
 import type { Mode } from '../../../engine/index.ts';
-import { mainServiceOf, ruleNow, MODES } from '../../../store/run/main-service.ts';
-import { BEGINS } from '../../../words/protocols/begins.ts';
-import { loadHands } from '../../../words/load-hands.ts';
-import { RuleIcon } from '../../base/icons/icons.tsx';
+import { mainServiceOf, currentMode, MODES } from '../../../store/run/main-service.ts';
+import { MODE_SWITCH_TEXT } from '../../../i18n/protocols/mode-switch.ts';
+import { loadFaultMessages } from '../../../i18n/load-faults.ts';
+import { ModeIcon } from '../../base/icons/icons.tsx';
 import { Panel } from '../../base/panel/panel.tsx';
-import { useActions, useApp, useShell, useWords } from '../../base/context.ts';
-import { usePanelPart } from '../../base/late.ts';
+import { useActions, useApp, useShell, useMessages } from '../../base/context.ts';
+import { usePanelChunk } from '../../base/lazy.ts';
 import './switch-panel.css';
 
 export function SwitchPanel() {
-  const { rule, rules } = useWords();
+  const { rule, rules } = useMessages();
   const { language } = useShell();
-  const says = usePanelPart(loadHands)?.switchNow;
+  const text = usePanelChunk(loadFaultMessages)?.switchNow;
   const actions = useActions();
-  const now = useApp(ruleNow);
+  const now = useApp(currentMode);
   const service = useApp((state) => mainServiceOf(state.scenario).id);
-  if (!says) return null;
+  if (!text) return null;
   const choose = (mode: Mode) => {
     actions.openPanel(null);
     actions.hand({ kind: 'switch', service, mode });
   };
   return (
     <Panel title={rule.switchNow}>
-      <p>{says.lead}</p>
+      <p>{text.lead}</p>
       {MODES.filter((mode) => mode !== now).map((mode) => (
         <button
           key={mode}
@@ -34,14 +34,14 @@ export function SwitchPanel() {
           className="panel-row switch-to"
           onClick={() => choose(mode)}
         >
-          <RuleIcon mode={mode} />
+          <ModeIcon mode={mode} />
           <span>
-            <b>{says.to({ rule: rules[mode].term })}</b>
-            <small>{BEGINS[mode][language]}</small>
+            <b>{text.to({ rule: rules[mode].term })}</b>
+            <small>{MODE_SWITCH_TEXT[mode][language]}</small>
           </span>
         </button>
       ))}
-      <p className="second">{says.other}</p>
+      <p className="second">{text.other}</p>
     </Panel>
   );
 }

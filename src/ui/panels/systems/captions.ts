@@ -1,6 +1,6 @@
 /** A try's caption changes once a step has had its effect, so that no sentence tells what is yet to be seen. */
 import type { Try } from '../../../engine/internal.ts';
-import { anyBroken } from '../../../store/run/broken.ts';
+import { anyBroken } from '../../../store/run/fault-status.ts';
 import type { State } from '../../../store/state/state.ts';
 
 type Steps = Try['steps'];

@@ -6,18 +6,18 @@ import type { SystemRecord } from '../../../engine/internal.ts';
 import { preview } from '../../../store/jobs/preview.ts';
 import type { Previewed } from '../../../store/jobs/preview.ts';
 import { mainService } from '../../../store/run/groups.ts';
-import { lookedAt } from '../../../store/run/looked.ts';
-import { pointAt, portion } from '../../../view/cable-curve.ts';
-import type { CableCurve } from '../../../view/cable-curve.ts';
-import { pathOf } from '../../../view/geometry.ts';
-import type { Point } from '../../../view/geometry.ts';
-import { layOut } from '../../../view/layout.ts';
-import type { MapLayout } from '../../../view/layout.ts';
-import { WHOLE } from '../../../view/view.ts';
-import { count } from '../../../words/format.ts';
+import { focusOf } from '../../../store/run/focus.ts';
+import { pointOnCable, portion } from '../../../render/cable-curve.ts';
+import type { CableCurve } from '../../../render/cable-curve.ts';
+import { pathOf } from '../../../render/geometry.ts';
+import type { Point } from '../../../render/geometry.ts';
+import { layOut } from '../../../render/layout.ts';
+import type { MapLayout } from '../../../render/layout.ts';
+import { WHOLE } from '../../../render/view.ts';
+import { count } from '../../../i18n/format.ts';
 import { useApp } from '../../base/context.ts';
 import { MapLand, MapPatterns } from '../../map/map-land.tsx';
-import { useSight, useWashes } from '../../map/use-sight.ts';
+import { useMapViewport, useWashes } from '../../map/use-viewport.ts';
 import { useAtlas } from '../../map/use-atlas.ts';
 
 /** Twice as large as it is shown: the margins of a map are a phone's. */
@@ -31,7 +31,7 @@ export function Picture({ system }: { readonly system: SystemRecord }) {
   const now = usePreview(system, useSeen(place));
   const atlas = useAtlas(scenario);
   const whole = useMemo(() => layOut(atlas, SIZE, [], 'phone'), [atlas]);
-  const sight = useSight(whole, WHOLE);
+  const sight = useMapViewport(whole, WHOLE);
   const cuts = new Map(Object.entries(now?.cuts ?? {}));
   const washes = useWashes(sight, now?.groups ?? [], cuts, false);
   const ids = useId();
@@ -57,7 +57,7 @@ function Cable({ curve, cut }: { readonly curve: CableCurve; readonly cut: numbe
     cut === undefined
       ? pathOf(curve.points)
       : pathOf(portion(curve, 0, cut - GAP)) + pathOf(portion(curve, cut + GAP, 1000));
-  const gap = cut === undefined ? null : pointAt(curve, cut);
+  const gap = cut === undefined ? null : pointOnCable(curve, cut);
   return (
     <g className="gallery-cable">
       <path className="map-casing" d={path} strokeWidth={12} />
@@ -79,7 +79,7 @@ const HIGH = 42;
 
 /** What every replica shows before the preview has run. A switch's signs count payments. */
 function initialValue(scenario: Scenario): number | null {
-  const { isFlow, settings, key } = lookedAt(scenario);
+  const { isFlow, settings, key } = focusOf(scenario);
   return isFlow ? 0 : (settings.initial[key] ?? null);
 }
 

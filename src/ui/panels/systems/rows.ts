@@ -1,4 +1,4 @@
-import type { Rows } from '../record.ts';
+import type { PanelMenuRows } from '../panel-types.ts';
 
 export const rows = {
   systems: {
@@ -12,4 +12,4 @@ export const rows = {
       hi: { title: 'सिस्टम', means: 'पेमेंट, स्टेशन के बोर्ड और लाइक, हर एक का अपना mode' },
     },
   },
-} satisfies Rows;
+} satisfies PanelMenuRows;

@@ -2,7 +2,7 @@
  * "Show me": plays a try through the page's own actions, each at its moment, from an untouched run. Time stops at
  * its ending. Undo, or opening another run, ends it early.
  */
-import { isSame } from '../../../engine/internal.ts';
+import { isSameRunPart } from '../../../engine/internal.ts';
 import type { Action, Try } from '../../../engine/internal.ts';
 import type { App } from '../../../store/state/app.ts';
 import type { State } from '../../../store/state/state.ts';
@@ -76,7 +76,7 @@ export function show({ app, screen }: Led, one: Try): void {
   const hear = (now: State, before: State): void => {
     const isLeft =
       now.playhead < from ||
-      !isSame(now.run.scenario, begun) ||
+      !isSameRunPart(now.run.scenario, begun) ||
       (now.canRedo && !before.canRedo) ||
       now.beat !== null;
     if (isLeft) {

@@ -1,14 +1,14 @@
 /** The system on screen: its summary, what this run came to, its tries, and what is often said of it. */
 import type { Try } from '../../../engine/internal.ts';
-import { loadGallery } from '../../../words/load-gallery.ts';
-import type { GalleryMessages } from '../../../words/load-gallery.ts';
-import { useActions, useScreen, useShell, useWords } from '../../base/context.ts';
-import { usePanelPart } from '../../base/late.ts';
+import { loadGallery } from '../../../i18n/load-gallery.ts';
+import type { GalleryMessages } from '../../../i18n/load-gallery.ts';
+import { useActions, useScreen, useShell, useMessages } from '../../base/context.ts';
+import { usePanelChunk } from '../../base/lazy.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { useSystemText } from '../../base/system.ts';
 import { linkTerms } from '../../base/terms.tsx';
 import { rows as grid } from '../grid/rows.ts';
-import { enterRoom } from '../room/room.ts';
+import { enterPresenterView } from '../presenter/presenter.ts';
 import { show } from './show.ts';
 import { titleOf, useEnding } from './use-said.ts';
 import './systems.css';
@@ -18,8 +18,8 @@ interface Props {
 }
 
 export function SystemPanel() {
-  const says = usePanelPart(loadGallery);
-  const words = useWords();
+  const says = usePanelChunk(loadGallery);
+  const words = useMessages();
   const shell = useShell();
   const { system } = shell;
   const { openPanel } = useActions();
@@ -27,7 +27,7 @@ export function SystemPanel() {
   if (!says) return null;
   const toRoom = () => {
     openPanel(null);
-    enterRoom(shell);
+    enterPresenterView(shell);
   };
   const { tries = [], endings } = system?.record ?? {};
   return (

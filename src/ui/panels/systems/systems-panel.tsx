@@ -3,17 +3,17 @@ import { BUILT_IN_SYSTEMS } from '../../../engine/internal.ts';
 import type { SystemRecord, SystemText } from '../../../engine/internal.ts';
 import { mainService } from '../../../store/run/groups.ts';
 import { SCRIPTED } from '../../../store/run/systems.ts';
-import { loadGallery } from '../../../words/load-gallery.ts';
-import type { GalleryMessages } from '../../../words/load-gallery.ts';
-import { rulesIn } from '../../../words/protocols/index.ts';
+import { loadGallery } from '../../../i18n/load-gallery.ts';
+import type { GalleryMessages } from '../../../i18n/load-gallery.ts';
+import { modeLabelsIn } from '../../../i18n/protocols/index.ts';
 import { useApp, useShell } from '../../base/context.ts';
-import { usePanelPart } from '../../base/late.ts';
-import type { Load } from '../../base/late.ts';
+import { usePanelChunk } from '../../base/lazy.ts';
+import type { Load } from '../../base/lazy.ts';
 import { loadTexts } from '../../base/load-system.ts';
 import type { Texts } from '../../base/load-system.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { fetchAtlas } from '../../map/use-atlas.ts';
-import { DeedRow } from '../more/menu-rows.tsx';
+import { ActionRow } from '../more/menu-rows.tsx';
 import { openSystem } from './open-system.ts';
 import { Picture } from './picture.tsx';
 import './systems.css';
@@ -30,7 +30,7 @@ const loadWithMaps: Load<GalleryMessages & { readonly texts: Texts }> = async (l
 };
 
 export function SystemsPanel() {
-  const says = usePanelPart(loadWithMaps);
+  const says = usePanelChunk(loadWithMaps);
   return (
     says && (
       <Panel title={says.title}>
@@ -54,7 +54,7 @@ export function SystemsPanel() {
 function Scripted({ name, text }: { readonly name: string; readonly text: SystemText }) {
   const { app } = useShell();
   return (
-    <DeedRow name={text['name']} means={text['summary']!} onPress={() => openSystem(app, name)} />
+    <ActionRow name={text['name']} means={text['summary']!} onPress={() => openSystem(app, name)} />
   );
 }
 
@@ -83,7 +83,7 @@ function Card(props: {
         </b>
         <span>{about}</span>
         <small>
-          <strong>{rulesIn(language)[mainService(scenario).mode].term}.</strong> {why}
+          <strong>{modeLabelsIn(language)[mainService(scenario).mode].term}.</strong> {why}
         </small>
       </span>
     </button>

@@ -1,10 +1,10 @@
 /** The sentences of a system's story: a try's captions, and the ending of a run. */
 import { endingOf, readingsForEndings } from '../../../engine/internal.ts';
 import type { SystemText, Try } from '../../../engine/internal.ts';
-import { lookedAt } from '../../../store/run/looked.ts';
-import { loadGallery } from '../../../words/load-gallery.ts';
+import { focusOf } from '../../../store/run/focus.ts';
+import { loadGallery } from '../../../i18n/load-gallery.ts';
 import { useApp, useScreen, useShell } from '../../base/context.ts';
-import { useLate } from '../../base/late.ts';
+import { useLazy } from '../../base/lazy.ts';
 import { filled, useReadings, useSystemText } from '../../base/system.ts';
 
 export const titleOf = (text: SystemText | undefined, id: string): string =>
@@ -27,7 +27,7 @@ export function useEnding(tried?: Try, wanted = true): string | null {
 export function useSaid(): string | null {
   const { system } = useShell();
   const showing = useScreen((screen) => screen.showing);
-  const says = useLate(loadGallery);
+  const says = useLazy(loadGallery);
   const tried = system?.record.tries?.find(({ id }) => id === showing?.id);
   const isOver = showing?.over === true;
   const ending = useEnding(tried, isOver);
@@ -35,7 +35,7 @@ export function useSaid(): string | null {
   const isOnItsWay = useApp(({ replaying }) => replaying !== null);
   // Somebody has chosen another view than the one that the captions are about.
   const isElsewhere = useApp(({ scenario }) => {
-    const { service, key } = lookedAt(scenario);
+    const { service, key } = focusOf(scenario);
     return tried?.view !== undefined && (tried.view.service !== service || tried.view.key !== key);
   });
   if (!tried || !says) return null;

@@ -1,6 +1,6 @@
-/** How many copies a write waits for, or a read asks: as a number, or as one of the named levels. */
+/** Control for the write or read quorum size, as a number or a named consistency level. */
 import { useId } from 'react';
-import type { Level } from '../../../engine/index.ts';
+import type { ConsistencyLevelName } from '../../../engine/index.ts';
 import { OriginNote } from './origin-note.tsx';
 import { Stepper } from './stepper.tsx';
 import type { Tuner } from './use-tunable.ts';
@@ -13,21 +13,21 @@ export function LevelControl({
   readonly tuner: Tuner;
   readonly field: 'write' | 'read';
 }) {
-  const says = useTunableWords();
+  const text = useTunableWords();
   const name = useId();
   const { values, levels, agreement } = tuner.tunable;
   const value = values[field];
   const of = agreement.copies.length;
-  const label = `${says[field]}: ${says.number}`;
+  const label = `${text[field]}: ${text.number}`;
   return (
     <fieldset className="level">
-      <legend>{says[field]}</legend>
+      <legend>{text[field]}</legend>
       <Stepper
         label={label}
         value={agreement[field].need}
         min={1}
         max={of}
-        {...(agreement[field].where === 'anywhere' ? { after: says.of({ of }) } : {})}
+        {...(agreement[field].where === 'anywhere' ? { after: text.of({ of }) } : {})}
         onChange={(count) => tuner.set(field, count)}
       />
       <div className="level-names">
@@ -48,7 +48,7 @@ export function LevelControl({
 
 function LevelChip(props: {
   readonly name: string;
-  readonly level: Level;
+  readonly level: ConsistencyLevelName;
   readonly chosen: boolean;
   readonly choose: () => void;
 }) {

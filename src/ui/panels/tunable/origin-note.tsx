@@ -1,7 +1,7 @@
-/** Where a field is not the rule's own: who set it, and what the rule would have. */
+/** If a setting overrides the mode's default, shows the override's source and the default value. */
 import type { Tunable } from '../../../store/run/tunable.ts';
-import type { RuleField } from '../../../store/run/tuning.ts';
-import { valueText } from './tunable-text.ts';
+import type { ModeField } from '../../../store/run/tuning.ts';
+import { quorumSettingText } from './tunable-text.ts';
 import { useTunableWords } from './words.ts';
 
 export function OriginNote({
@@ -9,12 +9,12 @@ export function OriginNote({
   field,
 }: {
   readonly tunable: Tunable;
-  readonly field: RuleField;
+  readonly field: ModeField;
 }) {
-  const says = useTunableWords();
+  const text = useTunableWords();
   const origin = tunable.origin[field];
   if (origin === 'rule') return null;
-  const own = valueText(says, field, tunable.own);
-  const sentences = { hand: says.byHand, service: says.byService, shipped: says.asShipped };
+  const own = quorumSettingText(text, field, tunable.own);
+  const sentences = { hand: text.byHand, service: text.byService, shipped: text.asShipped };
   return <p className="origin second">{sentences[origin]({ own })}</p>;
 }

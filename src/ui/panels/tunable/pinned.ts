@@ -1,12 +1,11 @@
 /**
- * Links to pinned runs that the page points at, as fragments. A test makes each anew from its file
- * in test/pinned and from this engine, and fails with the fragment to put here.
+ * URL fragments of pinned runs that the page links to. A test regenerates each from its file in test/pinned with
+ * the current engine and, on a mismatch, prints the fragment to paste here.
  */
 
-/** R + W > N is not one story by itself: half-done-write, once its second check was answered. */
+/** Shows that R + W > N alone is not linearizable: the run half-done-write, after its second read returns. */
 export const HALF_DONE_WRITE =
   '1.zZfLDoIwEEW_SCMlFOq_sCAI0QQ34tZ_d9rpc5gSTJS4IzK2nUfvucABGSm6dtN4uAAUDk7KgjJhK74gTEJAW1CbmqMSlUz0KAqUTR2JmAxxqEwhUqlGxpFlwakWlY28dNlzLISL4VqD499P3TyjLPSA-vX_4CDom2_9zIbgoIlO5vLH9-XZkkBhL_COGTAqjMlg3f85hSUfaAOs0KY_kwm3MQl-Xcb2XYDvCnKcr42ViM6D2RBXg8XyENK-5ixAmM3F10_BTqONxiDvwdF5gxw4_FBzPHbTDABkHbAZhyWs7sPwiGjla5IhlXu_wFWmhZ9w6nmbYDppu_Jnwbc_Owk7HvtWJgATnjjUJfbcL-JtumsutevWnyebMXY99eUG4bpE_N6Aw2TvpIbc9wJNNrs05kWXdt3fsHD7MojWoFaaHprbspInVZWibt8';
-/** What its scenario is called. */
 export const HALF_DONE_WRITE_NAME = 'half-done-write';
-/** Where that link stands, in micros: a breath before the payment. */
+/** The time at which the link opens, in microseconds: just before the payment. */
 export const HALF_DONE_WRITE_AT = 980_000;

@@ -1,4 +1,4 @@
-import type { Rows } from '../record.ts';
+import type { PanelMenuRows } from '../panel-types.ts';
 
 export const rows = {
   tunable: {
@@ -18,4 +18,4 @@ export const rows = {
       },
     },
   },
-} satisfies Rows;
+} satisfies PanelMenuRows;

@@ -1,4 +1,4 @@
-/** A whole number with a button on either side; the arrow keys change it, too. */
+/** Integer input with minus and plus buttons. The arrow keys also change the value. */
 import { useEffect, useRef, useState } from 'react';
 import { useTunableWords } from './words.ts';
 
@@ -7,15 +7,15 @@ export function Stepper(props: {
   readonly value: number;
   readonly min: number;
   readonly max: number;
-  /** Follows the number, e.g. "of 5". */
+  /** Text shown after the number, e.g. "of 5". */
   readonly after?: string;
   readonly onChange: (value: number) => void;
 }) {
   const { label, value, min, max, onChange } = props;
-  const says = useTunableWords();
-  // What is being typed may be no number yet; what is in force stands in `value`.
+  const text = useTunableWords();
+  // The text being typed, which may not be a valid number yet. `value` is the committed value.
   const [typed, setTyped] = useState<string | null>(null);
-  // Steps may come faster than the page renders: each counts from the one before.
+  // Clicks can arrive faster than renders, so each step starts from the last value reported.
   const latest = useRef(value);
   useEffect(() => {
     latest.current = value;
@@ -29,11 +29,11 @@ export function Stepper(props: {
     <div className="stepper">
       <button
         type="button"
-        aria-label={`${label}: ${says.fewer}`}
+        aria-label={`${label}: ${text.fewer}`}
         disabled={value <= min}
         onClick={() => to(latest.current - 1)}
       >
-        <Sign more={false} />
+        <PlusMinusIcon more={false} />
       </button>
       <label>
         <span className="sr-only">{label}</span>
@@ -46,7 +46,7 @@ export function Stepper(props: {
           onChange={({ target }) => {
             setTyped(target.value);
             if (target.value !== '') to(Number(target.value));
-            // One digit is all there is: the next one typed takes its place.
+            // Only one digit is valid, so select it and let the next keystroke replace it.
             if (max < 10) target.select();
           }}
           onFocus={({ target }) => target.select()}
@@ -56,17 +56,17 @@ export function Stepper(props: {
       </label>
       <button
         type="button"
-        aria-label={`${label}: ${says.more}`}
+        aria-label={`${label}: ${text.more}`}
         disabled={value >= max}
         onClick={() => to(latest.current + 1)}
       >
-        <Sign more />
+        <PlusMinusIcon more />
       </button>
     </div>
   );
 }
 
-function Sign({ more }: { readonly more: boolean }) {
+function PlusMinusIcon({ more }: { readonly more: boolean }) {
   return (
     <svg viewBox="0 0 20 20" className="icon" aria-hidden="true" focusable="false">
       <path

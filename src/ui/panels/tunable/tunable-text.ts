@@ -1,40 +1,40 @@
-/** The panel's sentences, chosen from what the numbers come to. */
+/** Builds the quorum panel's sentences from the values of N, R and W. */
 import type {
-  Agreement,
-  CutPowers,
-  Part,
-  RuleValues,
-  SidePowers,
+  QuorumAnalysis,
+  CutAbility,
+  HostGroupAbility,
+  ModeValues,
+  SideAbility,
 } from '../../../store/run/tunable.ts';
-import type { RuleField } from '../../../store/run/tuning.ts';
-import type { Can } from '../../../words/counted/en.ts';
-import type { Messages } from '../../../words/en.ts';
-import type { TunableMessages } from '../../../words/load-tunable.ts';
-import { list } from '../../../words/format.ts';
-import { cutName, groupName, named, placeName } from '../../../words/names.ts';
+import type { ModeField } from '../../../store/run/tuning.ts';
+import type { Can } from '../../../i18n/grammar/en.ts';
+import type { Messages } from '../../../i18n/en.ts';
+import type { TunableMessages } from '../../../i18n/load-tunable.ts';
+import { list } from '../../../i18n/format.ts';
+import { cutName, groupName, nameOrId, placeName } from '../../../i18n/names.ts';
 
-/** How many a write waits for, a read asks, and whether they are sure to meet. */
-export function sharingText(says: TunableMessages, agreement: Agreement): string {
-  const write = says.waits(agreement.write);
-  const read = says.asks(agreement.read);
+/** Describes the write and read quorums, and whether they are guaranteed to overlap. */
+export function quorumOverlapText(text: TunableMessages, agreement: QuorumAnalysis): string {
+  const write = text.waits(agreement.write);
+  const read = text.asks(agreement.read);
   const { shared, sharedAtHome, standIns, copies } = agreement;
-  if (sharedAtHome === 0) return says.misses({ write, read });
-  if (standIns) return says.standInsMiss({ write, read });
-  if (shared === 0) return says.sharesAtHome({ write, read, shared: sharedAtHome });
-  // Where one of the two asks no other copies, there cannot be more of them.
+  if (sharedAtHome === 0) return text.misses({ write, read });
+  if (standIns) return text.standInsMiss({ write, read });
+  if (shared === 0) return text.sharesAtHome({ write, read, shared: sharedAtHome });
+  // If the overlap equals the smaller quorum, it is exact rather than a lower bound.
   const all = Math.min(agreement.write.need, agreement.read.need);
   const extent = shared === copies.length ? 'every' : shared === all ? 'just' : 'atLeast';
-  return says.shares({ write, read, shared, extent });
+  return text.shares({ write, read, shared, extent });
 }
 
-const canOf = ({ powers: { read, write } }: Part): Can =>
+const canOf = ({ powers: { read, write } }: HostGroupAbility): Can =>
   read ? (write ? 'both' : 'read') : write ? 'write' : 'neither';
 
-/** A side as a whole, or the places of it that differ from the rest. */
-function who(
+/** Names one side of a partition, or just some of its hosts if their abilities differ. */
+function sideName(
   words: Messages,
-  says: TunableMessages,
-  { side, part, of, all }: { side: SidePowers; part: Part; of: number; all: boolean },
+  text: TunableMessages,
+  { side, part, of, all }: { side: SideAbility; part: HostGroupAbility; of: number; all: boolean },
 ): string {
   if (side.parts.length > 1) {
     return list(
@@ -43,32 +43,32 @@ function who(
     );
   }
   const { copies, standIns } = side;
-  const name = all ? says.others : groupName(words, side.name);
-  return says.side({ side: name, copies, of, standIns });
+  const name = all ? text.others : groupName(words, side.name);
+  return text.side({ side: name, copies, of, standIns });
 }
 
-/** Sides without a name are called by their places; a long list of those is everybody else. */
-const PLACES_TOLD = 3;
+/** Unnamed sides are listed by their sites. A side with more sites than this is called "the others". */
+const MAX_LISTED_SITES = 3;
 
-function othersOf({ sides }: CutPowers): SidePowers | undefined {
-  const places = ({ parts }: SidePowers): number =>
+function othersOf({ sides }: CutAbility): SideAbility | undefined {
+  const places = ({ parts }: SideAbility): number =>
     parts.reduce((count, { hosts }) => count + hosts.length, 0);
-  const long = sides.filter((side) => side.name.includes('+') && places(side) > PLACES_TOLD);
+  const long = sides.filter((side) => side.name.includes('+') && places(side) > MAX_LISTED_SITES);
   return long.length === 1 ? long[0] : undefined;
 }
 
-/** Who can still write and read under one named cut: those who can do the same, in one clause. */
+/** Describes which sides can still read and write during a named partition, one clause per ability. */
 export function cutText(
   words: Messages,
-  says: TunableMessages,
-  cut: CutPowers,
+  text: TunableMessages,
+  cut: CutAbility,
   of: number,
 ): string {
-  // "If the island city is cut off": some names open a sentence in their own way.
-  const opening = Object.hasOwn(says.ifCut, cut.id)
-    ? named(says.ifCut, cut.id)
-    : says.ifCutOther({ cut: cutName(words, cut.id) });
-  if (cut.sides.length < 2) return says.cutLine({ ifCut: opening, clauses: says.goesRound });
+  // Some partitions have their own opening phrase, e.g. "If the island city is cut off".
+  const opening = Object.hasOwn(text.ifCut, cut.id)
+    ? nameOrId(text.ifCut, cut.id)
+    : text.ifCutOther({ cut: cutName(words, cut.id) });
+  if (cut.sides.length < 2) return text.cutLine({ ifCut: opening, clauses: text.goesRound });
   const others = othersOf(cut);
   const alike = new Map<Can, string[]>();
   let plural = new Set<Can>();
@@ -77,44 +77,48 @@ export function cutText(
       const can = canOf(part);
       alike.set(can, [
         ...(alike.get(can) ?? []),
-        who(words, says, { side, part, of, all: side === others }),
+        sideName(words, text, { side, part, of, all: side === others }),
       ]);
       if (side.parts.length > 1 && part.hosts.length > 1) plural = plural.add(can);
     }
   }
   const clauses = [...alike].map(([can, subjects], i) =>
-    says.can({
+    text.can({
       who: list(subjects, words.and),
       can,
       many: subjects.length > 1 || plural.has(can),
       again: i > 0,
     }),
   );
-  return says.cutLine({ ifCut: opening, clauses: clauses.join('; ') });
+  return text.cutLine({ ifCut: opening, clauses: clauses.join('; ') });
 }
 
-/** Whether some named cut leaves more than one side that can pay. */
-export function storiesMayPart({ cuts }: Agreement): boolean {
-  const pays = ({ parts }: SidePowers): boolean =>
+/** True if some named partition leaves more than one side able to both read and write. */
+export function allowsSplitBrain({ cuts }: QuorumAnalysis): boolean {
+  const pays = ({ parts }: SideAbility): boolean =>
     parts.some(({ powers }) => powers.read && powers.write);
   return cuts.some(({ sides }) => sides.filter(pays).length > 1);
 }
 
-/** A field's value in words. */
-export function valueText(says: TunableMessages, field: RuleField, values: RuleValues): string {
+/** Formats the value of a quorum setting for display. */
+export function quorumSettingText(
+  text: TunableMessages,
+  field: ModeField,
+  values: ModeValues,
+): string {
   switch (field) {
     case 'read':
     case 'write':
       return String(values[field]);
     case 'quorum':
-      return says[`${values.quorum}Term`];
+      return text[`${values.quorum}Term`];
     case 'readRepair':
-      return says.repairs[values.readRepair];
+      return text.repairs[values.readRepair];
     case 'dynamo.hintedHandoff':
-      return values[field] ? says.on : says.off;
+      return values[field] ? text.on : text.off;
     case 'dynamo.antiEntropyInterval':
-      return values[field] === 0 ? says.never : says.every({ every: values[field] });
+      return values[field] === 0 ? text.never : text.every({ every: values[field] });
     case 'dynamo.stamp':
-      return says.stamps[values[field]];
+      return text.stamps[values[field]];
   }
 }

@@ -1,31 +1,30 @@
 /**
- * The panel of the mode Tunable: the copies, how many of them a write waits
- * for and a read asks, what that comes to in sentences, and the rest that the rule decides. A change
- * replays the same hands to the same moment.
+ * The quorum settings panel of the Tunable mode: N, R and W, their consequences, and the mode's other settings. A
+ * change replays the same interventions up to the current time.
  */
 import { isVoted } from '../../../store/run/main-service.ts';
 import type { MouseEvent } from 'react';
-import type { Agreement } from '../../../store/run/tunable.ts';
-import { turn } from '../../../store/page/visit.ts';
-import { loadTunable } from '../../../words/load-tunable.ts';
+import type { QuorumAnalysis } from '../../../store/run/tunable.ts';
+import { pushRunEntry } from '../../../store/app/browser-history.ts';
+import { loadTunable } from '../../../i18n/load-tunable.ts';
 import { Panel } from '../../base/panel/panel.tsx';
-import { useActions, useApp, useWords } from '../../base/context.ts';
-import { usePanelPart } from '../../base/late.ts';
-import { Copies, CopyCount } from './copies.tsx';
+import { useActions, useApp, useMessages } from '../../base/context.ts';
+import { usePanelChunk } from '../../base/lazy.ts';
+import { QuorumReplicaTiles, ReplicationFactorControl } from './replicas.tsx';
 import { LevelControl } from './level.tsx';
 import { HALF_DONE_WRITE, HALF_DONE_WRITE_NAME } from './pinned.ts';
-import { cutText, sharingText, storiesMayPart } from './tunable-text.ts';
-import { Upkeep } from './upkeep.tsx';
+import { cutText, quorumOverlapText, allowsSplitBrain } from './tunable-text.ts';
+import { AdvancedQuorumSettings } from './advanced-settings.tsx';
 import { useTuner } from './use-tunable.ts';
 import type { Tuner } from './use-tunable.ts';
 import { TunableWords, useTunableWords } from './words.ts';
 import './tunable.css';
 
 export function TunablePanel() {
-  const says = usePanelPart(loadTunable);
+  const text = usePanelChunk(loadTunable);
   return (
-    says && (
-      <TunableWords value={says}>
+    text && (
+      <TunableWords value={text}>
         <Tunable />
       </TunableWords>
     )
@@ -33,116 +32,116 @@ export function TunablePanel() {
 }
 
 function Tunable() {
-  const says = useTunableWords();
+  const text = useTunableWords();
   const tuner = useTuner();
   if (tuner === null || isVoted(tuner.tunable.rule)) {
     return (
-      <Panel title={says.title}>
-        <p>{says.locked}</p>
+      <Panel title={text.title}>
+        <p>{text.locked}</p>
       </Panel>
     );
   }
   const { agreement } = tuner.tunable;
   return (
-    <Panel title={says.title}>
+    <Panel title={text.title}>
       <div className="tunable">
-        <OtherRule tuner={tuner} />
-        <CopyCount tuner={tuner} />
-        <Copies copies={agreement.copies} />
+        <OtherModeNote tuner={tuner} />
+        <ReplicationFactorControl tuner={tuner} />
+        <QuorumReplicaTiles copies={agreement.copies} />
         <p className="panel-lead" aria-live="polite">
-          {sharingText(says, agreement)}
+          {quorumOverlapText(text, agreement)}
         </p>
         <div className="levels">
           <LevelControl tuner={tuner} field="write" />
           <LevelControl tuner={tuner} field="read" />
         </div>
         <p className="second">
-          {says.fewest} {says.replays}
+          {text.fewest} {text.replays}
         </p>
-        <NotYet shares={agreement.shared > 0} />
+        <CounterexampleLink shares={agreement.shared > 0} />
         <WhileCut agreement={agreement} />
-        <Rest tuner={tuner} />
+        <AdvancedSettings tuner={tuner} />
       </div>
     </Panel>
   );
 }
 
-function OtherRule({ tuner: { tunable } }: { readonly tuner: Tuner }) {
-  const words = useWords();
-  const says = useTunableWords();
+function OtherModeNote({ tuner: { tunable } }: { readonly tuner: Tuner }) {
+  const words = useMessages();
+  const text = useTunableWords();
   if (tunable.mode === tunable.rule) return null;
-  return <p className="tunable-other">{says.notOn({ rule: words.rules[tunable.mode].term })}</p>;
+  return <p className="tunable-other">{text.notOn({ rule: words.rules[tunable.mode].term })}</p>;
 }
 
 /**
- * A link like any other: it can be kept or opened beside this run, and Back comes back. Followed here
- * it plays from just before the payment, told what to look at.
+ * Links to a run showing that overlapping quorums are not linearizable. It is a real link, so bookmarks, new tabs
+ * and Back work. A plain click plays it from just before the payment, with a hint.
  */
-function NotYet({ shares }: { readonly shares: boolean }) {
-  const says = useTunableWords();
+function CounterexampleLink({ shares }: { readonly shares: boolean }) {
+  const text = useTunableWords();
   const actions = useActions();
   const here = useApp(({ scenario }) => scenario.name === HALF_DONE_WRITE_NAME);
   const follow = (event: MouseEvent) => {
-    // In a window of its own it is the browser's.
+    // Let the browser handle opening in a new tab or window.
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
-    // Back leads to the run that was left, not to this one at another moment.
-    if (!here) turn(`#${HALF_DONE_WRITE}`);
+    // Add no history entry if this run is already open, so that Back returns to the previous run.
+    if (!here) pushRunEntry(`#${HALF_DONE_WRITE}`);
     actions.openPanel(null);
-    actions.openLink(HALF_DONE_WRITE, says.watch);
+    actions.openLink(HALF_DONE_WRITE, text.watch);
   };
   return (
     <p className="not-yet">
-      {shares ? says.notYet : says.notEven}{' '}
+      {shares ? text.notYet : text.notEven}{' '}
       <a href={`#${HALF_DONE_WRITE}`} onClick={follow}>
-        {says.seeRun}
+        {text.seeRun}
       </a>{' '}
-      <small>{says.comeBack}</small>
+      <small>{text.comeBack}</small>
     </p>
   );
 }
 
-function WhileCut({ agreement }: { readonly agreement: Agreement }) {
-  const words = useWords();
-  const says = useTunableWords();
+function WhileCut({ agreement }: { readonly agreement: QuorumAnalysis }) {
+  const words = useMessages();
+  const text = useTunableWords();
   const { cuts, copies, write, read } = agreement;
   return (
     <>
       <h3>
-        {says.whileCut} <small>({says.noticed})</small>
+        {text.whileCut} <small>({text.noticed})</small>
       </h3>
       {cuts.length === 0 ? (
-        <p>{says.tooFew({ write: write.need, read: read.need })}</p>
+        <p>{text.tooFew({ write: write.need, read: read.need })}</p>
       ) : (
         <ul className="cut-lines">
           {cuts.map((cut) => (
-            <li key={cut.id}>{cutText(words, says, cut, copies.length)}</li>
+            <li key={cut.id}>{cutText(words, text, cut, copies.length)}</li>
           ))}
         </ul>
       )}
       <p className="second">
-        {says.payNeedsBoth} {storiesMayPart(agreement) && says.storiesPart}
+        {text.payNeedsBoth} {allowsSplitBrain(agreement) && text.storiesPart}
       </p>
     </>
   );
 }
 
-/** Folded: the two numbers and their consequences come first. */
-function Rest({ tuner }: { readonly tuner: Tuner }) {
-  const says = useTunableWords();
+/** The remaining settings, collapsed so that R, W and their consequences come first. */
+function AdvancedSettings({ tuner }: { readonly tuner: Tuner }) {
+  const text = useTunableWords();
   const { origin, patience, copiesByHand } = tuner.tunable;
   const untouched = !patience.byHand && !copiesByHand && !Object.values(origin).includes('hand');
   return (
     <>
       <details className="tunable-rest">
         <summary>
-          <b>{says.upkeep}</b>
+          <b>{text.upkeep}</b>
         </summary>
-        <Upkeep tuner={tuner} />
+        <AdvancedQuorumSettings tuner={tuner} />
       </details>
       <div className="panel-buttons">
         <button type="button" className="button quiet" disabled={untouched} onClick={tuner.reset}>
-          {says.reset}
+          {text.reset}
         </button>
       </div>
     </>

@@ -1,11 +1,11 @@
-/** The panel's sentences, where its parts find them: they are fetched with it. */
+/** React context for the quorum panel's messages, which are lazy-loaded with the panel. */
 import { createContext, useContext } from 'react';
-import type { TunableMessages } from '../../../words/load-tunable.ts';
+import type { TunableMessages } from '../../../i18n/load-tunable.ts';
 
 export const TunableWords = createContext<TunableMessages | null>(null);
 
 export function useTunableWords(): TunableMessages {
-  const says = useContext(TunableWords);
-  if (!says) throw new Error('no sentences around this part of the tunable panel');
-  return says;
+  const text = useContext(TunableWords);
+  if (!text) throw new Error('no sentences around this part of the tunable panel');
+  return text;
 }

@@ -1,88 +1,93 @@
-/** Why the answers of a run without a contradiction fit: the one order in which they can be read. */
+/** For a run without violations, shows a sequential order that explains all replies. */
 import { useMemo } from 'react';
 import type { OperationRecord } from '../../../engine/index.ts';
-import type { Messages } from '../../../words/en.ts';
-import type { ProofMessages } from '../../../words/load-proof.ts';
-import { useApp, useWords } from '../../base/context.ts';
-import { Mark } from '../../base/icons/icons.tsx';
+import type { Messages } from '../../../i18n/en.ts';
+import type { ProofMessages } from '../../../i18n/load-proof.ts';
+import { useApp, useMessages } from '../../base/context.ts';
+import { OutcomeMark } from '../../base/icons/icons.tsx';
 import { linkTerms } from '../../base/terms.tsx';
-import { oneStory } from '../../proof/one-story.ts';
-import { markOf } from '../../told/counts.ts';
-import { answersOf, caseOf, clientName } from '../../told/evidence.ts';
-import type { Case } from '../../told/evidence.ts';
-import { amountAsked, balanceTold } from '../../told/phone-text.ts';
+import { linearizationOf } from '../../proof/linearization.ts';
+import { operationMarkKind } from '../../text/counts.ts';
+import { operationsWithReplies, evidenceContext, clientName } from '../../text/evidence.ts';
+import type { EvidenceContext } from '../../text/evidence.ts';
+import { amountAsked, balanceInReply } from '../../text/phone-text.ts';
 import '../../proof/good-run.css';
 
-/** Enough to see how one leads to the next. */
+/** Number of operations listed: enough to show how each follows from the previous one. */
 const LISTED = 8;
 
-export function GoodRun({ says: { good: says } }: { readonly says: ProofMessages }) {
-  const words = useWords();
+export function GoodRun({ says: { good: text } }: { readonly says: ProofMessages }) {
+  const words = useMessages();
   const [scenario, operations] = [
     useApp((state) => state.scenario),
     useApp((state) => state.slice.operations),
   ];
-  const all = useMemo(() => caseOf(words, scenario, operations), [words, scenario, operations]);
-  const latest = answersOf(operations).at(-1);
+  const evidence = useMemo(
+    () => evidenceContext(words, scenario, operations),
+    [words, scenario, operations],
+  );
+  const latest = operationsWithReplies(operations).at(-1);
   const own = useMemo(
-    () => operations.filter((one) => latest && isOfWallet(one, latest)),
+    () => operations.filter((operation) => latest && isOfWallet(operation, latest)),
     [operations, latest],
   );
-  const story = useMemo(() => oneStory(own), [own]);
-  if (story.length === 0) return <p>{says.none}</p>;
-  const shown = story.slice(-LISTED);
-  const had = shown.length === story.length ? story[0]?.seen?.data : null;
+  const order = useMemo(() => linearizationOf(own), [own]);
+  if (order.length === 0) return <p>{text.none}</p>;
+  const shown = order.slice(-LISTED);
+  const had = shown.length === order.length ? order[0]?.seen?.data : null;
   const failed = own.filter(({ outcome }) => outcome === 'failed').length;
-  const told = new Set(story);
-  const pending = own.filter((one) => one.outcome === 'unknown' && !told.has(one)).length;
+  const told = new Set(order);
+  const pending = own.filter(
+    (operation) => operation.outcome === 'unknown' && !told.has(operation),
+  ).length;
   return (
     <>
-      <p className="panel-lead">{linkTerms(says.lead)}</p>
-      {had != null && <p>{says.began({ amount: had })}</p>}
-      {shown.length < story.length && (
-        <p className="second">{says.latest({ n: shown.length, of: story.length })}</p>
+      <p className="panel-lead">{linkTerms(text.lead)}</p>
+      {had != null && <p>{text.began({ amount: had })}</p>}
+      {shown.length < order.length && (
+        <p className="second">{text.latest({ n: shown.length, of: order.length })}</p>
       )}
       <ol className="good-run">
-        {shown.map((one) => (
-          <li key={one.id}>
-            <Mark kind={markOf(one)} />
+        {shown.map((operation) => (
+          <li key={operation.id}>
+            <OutcomeMark kind={operationMarkKind(operation)} />
             <span>
-              <b>{stepText(all, one)}</b> {leftText(words, one)}
+              <b>{stepText(evidence, operation)}</b> {leftText(words, operation)}
               <small>
-                {one.outcome === 'unknown'
-                  ? says.unheard
-                  : words.operations.at({ from: one.invokedAt, to: one.finishedAt })}
+                {operation.outcome === 'unknown'
+                  ? text.unheard
+                  : words.operations.at({ from: operation.invokedAt, to: operation.finishedAt })}
               </small>
             </span>
           </li>
         ))}
       </ol>
       <p>
-        {says.clock} {failed > 0 && says.failed({ n: failed })}{' '}
-        {pending > 0 && says.pending({ n: pending })}
+        {text.clock} {failed > 0 && text.failed({ n: failed })}{' '}
+        {pending > 0 && text.pending({ n: pending })}
       </p>
     </>
   );
 }
 
-const isOfWallet = (one: OperationRecord, { service, op }: OperationRecord): boolean =>
-  one.service === service && one.op.key === op.key;
+const isOfWallet = (operation: OperationRecord, { service, op }: OperationRecord): boolean =>
+  operation.service === service && operation.op.key === op.key;
 
-function stepText(all: Case, one: OperationRecord): string {
-  const { operations, verdict } = all.words;
-  const name = clientName(all, one);
-  const amount = amountAsked(one);
-  const told = balanceTold(one) ?? 0;
-  if (one.outcome === 'declined') return verdict.steps.declined({ name, left: told });
-  if (one.op.f === 'read') return verdict.steps.saw({ name, sees: told });
-  if (one.op.f === 'update' && one.op.change.kind === 'pay')
+function stepText(evidence: EvidenceContext, operation: OperationRecord): string {
+  const { operations, verdict } = evidence.words;
+  const name = clientName(evidence, operation);
+  const amount = amountAsked(operation);
+  const told = balanceInReply(operation) ?? 0;
+  if (operation.outcome === 'declined') return verdict.steps.declined({ name, left: told });
+  if (operation.op.f === 'read') return verdict.steps.saw({ name, sees: told });
+  if (operation.op.f === 'update' && operation.op.change.kind === 'pay')
     return verdict.steps.paid({ name, amount });
-  return `${name}: ${one.op.f === 'update' ? operations.add({ amount }) : operations.write({ amount })}`;
+  return `${name}: ${operation.op.f === 'update' ? operations.add({ amount }) : operations.write({ amount })}`;
 }
 
-/** What a change left behind, as its answer told it. */
-function leftText({ outcome }: Messages, one: OperationRecord): string | null {
-  if (one.op.f !== 'update' || one.outcome !== 'ok') return null;
-  const left = balanceTold(one);
+/** Describes the balance after a successful update, as reported in its reply. Otherwise null. */
+function leftText({ outcome }: Messages, operation: OperationRecord): string | null {
+  if (operation.op.f !== 'update' || operation.outcome !== 'ok') return null;
+  const left = balanceInReply(operation);
   return left === null ? null : outcome.left({ left });
 }

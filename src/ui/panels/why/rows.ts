@@ -1,4 +1,4 @@
-import type { Rows } from '../record.ts';
+import type { PanelMenuRows } from '../panel-types.ts';
 
 export const rows = {
   why: {
@@ -9,4 +9,4 @@ export const rows = {
       hi: { title: 'क्यों?', means: 'फ़ैसले के पीछे के सबूत' },
     },
   },
-} satisfies Rows;
+} satisfies PanelMenuRows;

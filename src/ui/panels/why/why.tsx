@@ -1,6 +1,6 @@
 /**
- * See why: a contradiction in one plain sentence, its picture, why its answers have no order, the cause,
- * and the moment on the map.
+ * The "See why" panel: a violation's summary, its proof diagram, why no valid order exists, its cause, and a
+ * button that shows it on the map.
  */
 import { useMemo, useRef, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
@@ -10,36 +10,36 @@ import type {
   LostWrite,
   OperationRecord,
 } from '../../../engine/index.ts';
-import { lookedAt } from '../../../store/run/looked.ts';
+import { focusOf } from '../../../store/run/focus.ts';
 import { leadingViolation } from '../../../store/run/recounts.ts';
-import { loadProof } from '../../../words/load-proof.ts';
-import type { ProofMessages } from '../../../words/load-proof.ts';
-import { useApp, useShell, useWords } from '../../base/context.ts';
-import { usePanelPart } from '../../base/late.ts';
-import { amountAsked, toldAs } from '../../told/phone-text.ts';
+import { loadProof } from '../../../i18n/load-proof.ts';
+import type { ProofMessages } from '../../../i18n/load-proof.ts';
+import { useApp, useShell, useMessages } from '../../base/context.ts';
+import { usePanelChunk } from '../../base/lazy.ts';
+import { amountAsked, changeVerb } from '../../text/phone-text.ts';
 import { causeText, isSplitBrain } from '../../proof/cause-text.ts';
 import { HalfMark, ProofPicture } from '../../proof/proof-picture.tsx';
 import { runHeadline, runProof } from '../../proof/run-proof.ts';
 import type { RunProof } from '../../proof/run-proof.ts';
 import { showMoment } from '../../proof/show-moment.ts';
-import { answersOf, caseOf, clientName } from '../../told/evidence.ts';
-import type { Case } from '../../told/evidence.ts';
-import { rows } from '../judge/rows.ts';
+import { operationsWithReplies, evidenceContext, clientName } from '../../text/evidence.ts';
+import type { EvidenceContext } from '../../text/evidence.ts';
+import { rows } from '../consistency/rows.ts';
 import { PanelRow } from '../panel-row.tsx';
 import { OperationTable } from '../operations/operations.tsx';
-import type { Role } from '../operations/operations.tsx';
+import type { OperationProofRole } from '../operations/operations.tsx';
 import { Panel } from '../../base/panel/panel.tsx';
 import { linkTerms } from '../../base/terms.tsx';
 import { MergedRun } from '../../proof/merged-run.tsx';
 import { GoodRun } from './good-run.tsx';
 import { MessagesRow } from '../space-time/messages-row.tsx';
 
-/** A crowd contradicts itself by the hundred; nobody reads on for so long. */
+/** Caps the lists, because a run with many clients can have hundreds of violations. */
 const MOST_LISTED = 20;
 
-/** What every part of the panel speaks of. */
-interface Told {
-  readonly all: Case;
+/** Data shared by all sections of the panel. */
+interface WhyPanelData {
+  readonly all: EvidenceContext;
   readonly says: ProofMessages;
   readonly acts: readonly Intervention[];
   readonly violations: readonly FoundViolation[];
@@ -47,10 +47,10 @@ interface Told {
 }
 
 export function WhyPanel() {
-  const words = useWords();
-  const says = usePanelPart(loadProof);
-  const merges = useApp(({ scenario }) => lookedAt(scenario).merges);
-  if (!merges) return says && <Why says={says} />;
+  const words = useMessages();
+  const strings = usePanelChunk(loadProof);
+  const merges = useApp(({ scenario }) => focusOf(scenario).merges);
+  if (!merges) return strings && <Why says={strings} />;
   return (
     <Panel title={words.verdict.seeWhy}>
       <MergedRun />
@@ -60,8 +60,8 @@ export function WhyPanel() {
   );
 }
 
-function Why({ says }: { readonly says: ProofMessages }) {
-  const words = useWords();
+function Why({ says: strings }: { readonly says: ProofMessages }) {
+  const words = useMessages();
   const { app } = useShell();
   const [scenario, run, violations, lostWrites] = useApp(
     useShallow((state) => [
@@ -71,25 +71,25 @@ function Why({ says }: { readonly says: ProofMessages }) {
       state.slice.lostWrites,
     ]),
   );
-  // All that a contradiction is about is over when it is found: a crowd's further doings change nothing.
-  const told = useMemo(
-    (): Told => ({
-      all: caseOf(words, scenario, app.store.getState().slice.operations),
-      says,
+  // Operations are deliberately not a dependency: those in a violation have finished by the time it is found.
+  const data = useMemo(
+    (): WhyPanelData => ({
+      all: evidenceContext(words, scenario, app.store.getState().slice.operations),
+      says: strings,
       acts: [...scenario.timeline, ...run.interventions],
       violations,
       lostWrites,
     }),
-    [words, scenario, app, says, run, violations, lostWrites],
+    [words, scenario, app, strings, run, violations, lostWrites],
   );
-  // By its place in the history: another run may be loaded while the panel is open.
+  // Identify the violation by its history index, because another run may load while the panel is open.
   const [chosen, setChosen] = useState(() => leadingViolation(app.store.getState().slice)?.at);
   const lead = useRef<HTMLParagraphElement>(null);
   const shown = violations.find(({ at }) => at === chosen) ?? violations[0];
   if (!shown) {
     return (
       <Panel title={words.verdict.seeWhy}>
-        <GoodRun says={says} />
+        <GoodRun says={strings} />
         <PanelRow panel="ladder" row={rows.ladder} />
         <MessagesRow />
         <Answers />
@@ -102,39 +102,42 @@ function Why({ says }: { readonly says: ProofMessages }) {
   };
   return (
     <Panel title={words.verdict.seeWhy}>
-      <Proof told={told} violation={shown} lead={lead} />
+      <Proof told={data} violation={shown} lead={lead} />
       <PanelRow panel="ladder" row={rows.ladder} />
       <MessagesRow about={shown} />
-      <LostWrites told={told} />
-      {violations.length > 1 && <Contradictions told={told} shown={shown} choose={choose} />}
+      <LostWrites told={data} />
+      {violations.length > 1 && <ViolationList told={data} shown={shown} choose={choose} />}
     </Panel>
   );
 }
 
 function Answers() {
   const operations = useApp((state) => state.slice.operations);
-  return <OperationTable operations={answersOf(operations)} />;
+  return <OperationTable operations={operationsWithReplies(operations)} />;
 }
 
 function Proof({
-  told,
+  told: data,
   violation,
   lead,
 }: {
-  readonly told: Told;
+  readonly told: WhyPanelData;
   readonly violation: FoundViolation;
   readonly lead: React.Ref<HTMLParagraphElement>;
 }) {
-  const { says, all, acts } = told;
+  const { says: strings, all: evidence, acts } = data;
   const { app, screen } = useShell();
-  const proof = useMemo(() => runProof(says, all, violation, acts), [says, all, violation, acts]);
+  const proof = useMemo(
+    () => runProof(strings, evidence, violation, acts),
+    [strings, evidence, violation, acts],
+  );
   return linkTerms(
     <>
       <p className="panel-lead" ref={lead} aria-live="polite">
         {proof.headline}
       </p>
       {proof.detail !== null && <p>{proof.detail}</p>}
-      <ProofPicture picture={proof.picture} label={says.picture} />
+      <ProofPicture picture={proof.picture} label={strings.picture} />
       {proof.must && (
         <ul className="proof-must">
           {(['after', 'before'] as const).map((half) => (
@@ -145,22 +148,22 @@ function Proof({
           ))}
         </ul>
       )}
-      <h3>{says.cause.label}</h3>
+      <h3>{strings.cause.label}</h3>
       <p>{proof.cause}</p>
-      {isSplitBrain(all, violation) && <p>{says.cause.splitBrain}</p>}
+      {isSplitBrain(evidence, violation) && <p>{strings.cause.splitBrain}</p>}
       {proof.fine !== null && <p>{proof.fine}</p>}
       <button
         type="button"
         className="button proof-show"
         onClick={() => showMoment(app, screen, violation)}
       >
-        {says.show}
+        {strings.show}
       </button>
       <details className="proof-table">
-        <summary>{says.asTable}</summary>
-        <OperationTable operations={inOrder(proof)} roles={rolesOf(says, proof)} />
+        <summary>{strings.asTable}</summary>
+        <OperationTable operations={inOrder(proof)} roles={rolesOf(strings, proof)} />
         <p className="second">
-          {says.at({ at: violation.time })} {says.basis[violation.basis]}
+          {strings.at({ at: violation.time })} {strings.basis[violation.basis]}
         </p>
       </details>
     </>,
@@ -170,27 +173,34 @@ function Proof({
 const inOrder = ({ operations }: RunProof): RunProof['operations'] =>
   operations.toSorted((a, b) => a.invokedIndex - b.invokedIndex);
 
-/** The first two must each come before the other; what both started from is innocent. */
-function rolesOf(says: ProofMessages, { operations, must }: RunProof): ReadonlyMap<number, Role> {
+/** Labels the first two operations as conflicting, and the rest as their common origin. */
+function rolesOf(
+  strings: ProofMessages,
+  { operations, must }: RunProof,
+): ReadonlyMap<number, OperationProofRole> {
   if (!must) return new Map();
   return new Map(
-    operations.map(({ id }, place): [number, Role] => [
+    operations.map(({ id }, place): [number, OperationProofRole] => [
       id,
       place < 2
-        ? { kind: 'clash', text: says.roles.clash }
-        : { kind: 'origin', text: says.roles.origin },
+        ? { kind: 'clash', text: strings.roles.clash }
+        : { kind: 'origin', text: strings.roles.origin },
     ]),
   );
 }
 
-/** What was confirmed and then forgotten, each with its cause. */
-function LostWrites({ told: { all, says, acts, lostWrites } }: { readonly told: Told }) {
-  const { words } = all;
+/** Lists acknowledged writes that were later lost, each with its cause. */
+function LostWrites({
+  told: { all: evidence, says: strings, acts, lostWrites },
+}: {
+  readonly told: WhyPanelData;
+}) {
+  const { words } = evidence;
   const repaired = useApp(({ playhead }) =>
     acts.some(({ kind, at }) => kind === 'heal' && at <= playhead),
   );
   const lost = lostWrites.flatMap((write) => {
-    const writer = all.operations.get(write.version);
+    const writer = evidence.operations.get(write.version);
     return writer ? [{ write, writer }] : [];
   });
   if (lost.length === 0) return null;
@@ -199,47 +209,51 @@ function LostWrites({ told: { all, says, acts, lostWrites } }: { readonly told: 
     <>
       <h3>
         {listed.length === lost.length
-          ? says.lost
-          : says.lostFirst({ n: listed.length, of: lost.length })}
+          ? strings.lost
+          : strings.lostFirst({ n: listed.length, of: lost.length })}
       </h3>
       {listed.map(({ write, writer }) => (
         <p key={write.version}>
           {words.verdict.lost({
-            a: clientName(all, writer),
+            a: clientName(evidence, writer),
             amount: amountAsked(writer),
             repaired,
           })}{' '}
-          {says.lostCause[write.cause]} {whoLostText(says, all, writer)}
+          {strings.lostCause[write.cause]} {whoLostText(strings, evidence, writer)}
         </p>
       ))}
     </>
   );
 }
 
-/** Whose loss it is: of a wallet's money, as far as only the wallet is simulated. */
-function whoLostText(says: ProofMessages, all: Case, writer: OperationRecord): string {
+/** Says who bears the loss of a lost update, considering only the simulated wallet. */
+function whoLostText(
+  strings: ProofMessages,
+  evidence: EvidenceContext,
+  writer: OperationRecord,
+): string {
   const { op } = writer;
-  if (op.f !== 'update' || !says.whoLost) return '';
-  return says.whoLost[toldAs(op.change)]({
-    who: clientName(all, writer),
+  if (op.f !== 'update' || !strings.whoLost) return '';
+  return strings.whoLost[changeVerb(op.change)]({
+    who: clientName(evidence, writer),
     amount: amountAsked(writer),
   });
 }
 
-/** Every contradiction of the run, the first ones if they are many; each opens its proof. */
-function Contradictions({
-  told: { says, all, violations },
+/** Lists the run's violations, up to MOST_LISTED. Clicking one shows its proof. */
+function ViolationList({
+  told: { says: strings, all: evidence, violations },
   shown,
   choose,
 }: {
-  readonly told: Told;
+  readonly told: WhyPanelData;
   readonly shown: FoundViolation;
   readonly choose: (at: number) => void;
 }) {
   const listed = violations.slice(0, MOST_LISTED);
   return (
     <>
-      <h3>{says.list({ n: listed.length, of: violations.length })}</h3>
+      <h3>{strings.list({ n: listed.length, of: violations.length })}</h3>
       <ol className="plain-list">
         {listed.map((violation) => (
           <li key={violation.at}>
@@ -249,9 +263,9 @@ function Contradictions({
               aria-current={violation === shown}
               onClick={() => choose(violation.at)}
             >
-              <b>{runHeadline(all, violation)}</b>
+              <b>{runHeadline(evidence, violation)}</b>
               <small>
-                {says.at({ at: violation.time })} {causeText(says, all, violation)}
+                {strings.at({ at: violation.time })} {causeText(strings, evidence, violation)}
               </small>
             </button>
           </li>

@@ -1,5 +1,5 @@
-import type { ProtocolOnScreen } from '../protocol.ts';
+import type { ProtocolUi } from '../protocol.ts';
 import { DynamoParts } from './inspector.tsx';
 import { dynamoModel } from './model.ts';
 
-export const onScreen: ProtocolOnScreen = { ...dynamoModel, Parts: DynamoParts };
+export const onScreen: ProtocolUi = { ...dynamoModel, Parts: DynamoParts };

@@ -1,17 +1,21 @@
-/** Inside a copy of Dynamo: versions with their clocks, notes for others, beliefs, Merkle roots. */
-import type { DynamoInside, Inside, ShownVersion } from '../../../engine/index.ts';
-import { fineMoment } from '../../../words/format.ts';
-import { operationName } from '../../told/parts.ts';
+/** Inspector sections for a Dynamo replica: versions and timestamps, hints, suspected peers and Merkle roots. */
+import type {
+  DynamoInspection,
+  ReplicaInspection,
+  InspectedVersion,
+} from '../../../engine/index.ts';
+import { fineMoment } from '../../../i18n/format.ts';
+import { operationName } from '../../text/parts.ts';
 import { FactTable, RowTable } from '../../base/facts.tsx';
-import type { Seen } from '../seen.ts';
-import { useWords } from '../../base/context.ts';
+import type { InspectorContext } from '../inspector-context.ts';
+import { useMessages } from '../../base/context.ts';
 import type { PartsProps } from '../protocol.ts';
 
-/** Records that the table of all copies lists: it is about what differs at a glance. */
+/** Maximum number of keys in the all-replicas table, so that differences stay easy to spot. */
 const COMPARED = 8;
 
-const dynamoOf = (inside: Inside | null | undefined): DynamoInside | null =>
-  inside?.protocol === 'dynamo' ? (inside as DynamoInside) : null;
+const dynamoOf = (inside: ReplicaInspection | null | undefined): DynamoInspection | null =>
+  inside?.protocol === 'dynamo' ? (inside as DynamoInspection) : null;
 
 export function DynamoParts({ seen, inside: shown }: PartsProps) {
   const inside = dynamoOf(shown);
@@ -19,29 +23,41 @@ export function DynamoParts({ seen, inside: shown }: PartsProps) {
     <>
       {inside && <Versions seen={seen} inside={inside} />}
       {inside && <Hints seen={seen} inside={inside} />}
-      <AllCopies seen={seen} />
-      {inside && <Others seen={seen} inside={inside} />}
+      <AllReplicas seen={seen} />
+      {inside && <Peers seen={seen} inside={inside} />}
     </>
   );
 }
 
-/** The clock that stamped it, and where: "2.902 s, Andheri". */
-function stampText({ tongue, nameOf }: Seen, { stamp: [time, replica] }: ShownVersion): string {
-  if (replica < 0) return tongue.inside.inspector.start;
+/** Formats a version's timestamp and the replica that assigned it, e.g. "2.902 s, Andheri". */
+function stampText(
+  { tongue: context, nameOf }: InspectorContext,
+  { stamp: [time, replica] }: InspectedVersion,
+): string {
+  if (replica < 0) return context.inside.inspector.start;
   return `${fineMoment(time)}, ${nameOf(replica)}`;
 }
 
-function writerText({ tongue, inspection }: Seen, { id }: ShownVersion): string {
+function writerText(
+  { tongue: context, inspection }: InspectorContext,
+  { id }: InspectedVersion,
+): string {
   const record = inspection.operations.get(id);
-  return record ? operationName(tongue, record) : tongue.inside.inspector.start;
+  return record ? operationName(context, record) : context.inside.inspector.start;
 }
 
 function useMoney(): (data: number | null) => string {
-  const words = useWords();
+  const words = useMessages();
   return (data) => (data === null ? words.outcome.absent : words.outcome.sees({ sees: data }));
 }
 
-function Versions({ seen, inside }: { readonly seen: Seen; readonly inside: DynamoInside }) {
+function Versions({
+  seen,
+  inside,
+}: {
+  readonly seen: InspectorContext;
+  readonly inside: DynamoInspection;
+}) {
   const { inspector } = seen.tongue.inside;
   const money = useMoney();
   const { versions, keys } = inside;
@@ -69,7 +85,13 @@ function Versions({ seen, inside }: { readonly seen: Seen; readonly inside: Dyna
   );
 }
 
-function Hints({ seen, inside }: { readonly seen: Seen; readonly inside: DynamoInside }) {
+function Hints({
+  seen,
+  inside,
+}: {
+  readonly seen: InspectorContext;
+  readonly inside: DynamoInspection;
+}) {
   const { inspector } = seen.tongue.inside;
   const money = useMoney();
   const { hints, hintCount } = inside;
@@ -95,8 +117,8 @@ function Hints({ seen, inside }: { readonly seen: Seen; readonly inside: DynamoI
   );
 }
 
-/** One row a copy, one column a record: who shows what, at one glance. */
-function AllCopies({ seen }: { readonly seen: Seen }) {
+/** Table of values with one row per replica and one column per key. */
+function AllReplicas({ seen }: { readonly seen: InspectorContext }) {
   const { inspector } = seen.tongue.inside;
   const money = useMoney();
   const { replicas } = seen.inspection;
@@ -128,8 +150,14 @@ function AllCopies({ seen }: { readonly seen: Seen }) {
   );
 }
 
-/** What it believes of each other copy, and whether their Merkle roots are equal. */
-function Others({ seen, inside }: { readonly seen: Seen; readonly inside: DynamoInside }) {
+/** For each peer, shows whether this replica suspects it and whether their Merkle roots match. */
+function Peers({
+  seen,
+  inside,
+}: {
+  readonly seen: InspectorContext;
+  readonly inside: DynamoInspection;
+}) {
   const { inspector } = seen.tongue.inside;
   const { replicas } = seen.inspection;
   const rows = inside.roots.map(({ peer, root }) => {

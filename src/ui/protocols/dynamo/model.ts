@@ -1,11 +1,14 @@
-/** Dynamo on the model card. */
+/** Dynamo's content for the model card: which features are simulated, and the settings in effect. */
 import type { DynamoConfig, ServiceModel } from '../../../engine/index.ts';
-import { count, duration } from '../../../words/format.ts';
-import type { InsideMessages } from '../../../words/load-inside.ts';
+import { count, duration } from '../../../i18n/format.ts';
+import type { InsideMessages } from '../../../i18n/load-inside.ts';
 import type { Fact } from '../../base/facts.tsx';
-import type { ProtocolOnScreen, WhatRuns } from '../protocol.ts';
+import type { ProtocolUi, SimulatedFeatures } from '../protocol.ts';
 
-function dynamoRuns(words: InsideMessages['modelCard']['dynamo'], config: DynamoConfig): WhatRuns {
+function dynamoRuns(
+  words: InsideMessages['modelCard']['dynamo'],
+  config: DynamoConfig,
+): SimulatedFeatures {
   const { executed, leftOut, leftOutWhen } = words;
   const { readRepair, hintedHandoff, antiEntropyInterval, quorum, stamp } = config;
   const trees = antiEntropyInterval > 0;
@@ -60,7 +63,7 @@ function dynamoFacts(
   ];
 }
 
-/** When a read asks one more copy. */
+/** Describes when a read sends a speculative request to one more replica. */
 function speculative(
   { off, dynamo }: InsideMessages['modelCard'],
   retry: DynamoConfig['speculativeRetry'],
@@ -69,7 +72,7 @@ function speculative(
   return retry === 0 ? off : duration(retry);
 }
 
-export const dynamoModel: Omit<ProtocolOnScreen, 'Parts'> = {
+export const dynamoModel: Omit<ProtocolUi, 'Parts'> = {
   whatRuns: ({ modelCard }, { config }) => dynamoRuns(modelCard.dynamo, config as DynamoConfig),
   facts: dynamoFacts,
   values: ({ asShipped: { values }, modelCard }, { model, copies }, whose) => {

@@ -1,36 +1,35 @@
 /**
- * All logs over one window of indices, so that a column is an entry. What a cell says is read off
- * the logs themselves: missing beyond a log's end, committed up to its own commit index, and in
- * conflict where copies hold entries of different terms under one index (the same index and term are
- * the same entry, Raft §5.3).
+ * Aligns all Raft logs over one range of indices. A cell is missing past its log's end, committed up to its log's
+ * commit index, and conflicting if replicas hold different terms at that index (entries with equal index and term
+ * are identical, Raft §5.3).
  */
-import type { RaftInside, ShownEntry } from '../../../engine/index.ts';
+import type { RaftInspection, InspectedEntry } from '../../../engine/index.ts';
 
 export type CellState = 'committed' | 'uncommitted' | 'conflicting' | 'missing';
 
 export interface LogCell {
   readonly index: number;
-  /** Null where the log has no entry, or an older one than is shown. */
-  readonly entry: ShownEntry | null;
+  /** Null if the log has no entry at this index, or the entry is older than those shown. */
+  readonly entry: InspectedEntry | null;
   readonly state: CellState;
 }
 
-/** The last column of the newest window. */
-export function lastColumn(logs: readonly (RaftInside | null)[]): number {
+/** Returns the highest last index of any log. */
+export function lastColumn(logs: readonly (RaftInspection | null)[]): number {
   return Math.max(0, ...logs.map((log) => log?.lastIndex ?? 0));
 }
 
-/** The first column that every log still shows. */
-export function firstColumn(logs: readonly (RaftInside | null)[]): number {
+/** Returns the lowest index that all logs still show. */
+export function firstColumn(logs: readonly (RaftInspection | null)[]): number {
   return Math.max(0, ...logs.map((log) => log?.entries[0]?.index ?? 0));
 }
 
-const entryAt = (log: RaftInside | null, index: number): ShownEntry | undefined =>
+const entryAt = (log: RaftInspection | null, index: number): InspectedEntry | undefined =>
   log?.entries[index - (log.entries[0]?.index ?? 0)];
 
-/** Rows in the order of `logs`; a null log (a copy that is down) has no row of its own to show. */
+/** Returns one row of cells per log, in order. The row is null for a replica that is down. */
 export function alignedLogs(
-  logs: readonly (RaftInside | null)[],
+  logs: readonly (RaftInspection | null)[],
   from: number,
   to: number,
 ): readonly (readonly LogCell[] | null)[] {

@@ -1,5 +1,5 @@
-import type { ProtocolOnScreen } from '../protocol.ts';
+import type { ProtocolUi } from '../protocol.ts';
 import { RaftParts } from './inspector.tsx';
 import { raftModel } from './model.ts';
 
-export const onScreen: ProtocolOnScreen = { ...raftModel, Parts: RaftParts };
+export const onScreen: ProtocolUi = { ...raftModel, Parts: RaftParts };

@@ -1,29 +1,29 @@
-/** Inside a copy of Raft: Figure 2's state, its log, and all logs side by side. */
+/** Inspector sections for a Raft replica: the state from the paper's Figure 2, its log, and all logs side by side. */
 import { useState } from 'react';
-import type { Inside, RaftInside, ShownEntry } from '../../../engine/index.ts';
-import { operationName } from '../../told/parts.ts';
+import type { ReplicaInspection, RaftInspection, InspectedEntry } from '../../../engine/index.ts';
+import { operationName } from '../../text/parts.ts';
 import { ToolIcon } from '../../base/icons/icons.tsx';
 import { FactTable, RowTable } from '../../base/facts.tsx';
 import type { Fact } from '../../base/facts.tsx';
 import { linkTerms } from '../../base/terms.tsx';
-import type { Seen } from '../seen.ts';
+import type { InspectorContext } from '../inspector-context.ts';
 import type { PartsProps } from '../protocol.ts';
 import { alignedLogs, firstColumn, lastColumn } from './aligned-logs.ts';
 import type { CellState, LogCell } from './aligned-logs.ts';
 
-/** Columns of the window: as many as fit a phone. */
+/** Number of log entries shown at once: as many as fit on a phone. */
 const COLUMNS = 8;
 const STATES: readonly CellState[] = ['committed', 'uncommitted', 'conflicting', 'missing'];
 
-const raftOf = (inside: Inside | null | undefined): RaftInside | null =>
-  inside?.protocol === 'raft' ? (inside as RaftInside) : null;
+const raftOf = (inside: ReplicaInspection | null | undefined): RaftInspection | null =>
+  inside?.protocol === 'raft' ? (inside as RaftInspection) : null;
 
 export function RaftParts({ seen, inside: shown }: PartsProps) {
   const { inspector } = seen.tongue.inside;
   const inside = raftOf(shown);
   const logs = seen.inspection.replicas.map((replica) => raftOf(replica.inside));
   const last = lastColumn(logs);
-  // Counted from the end, so that the window follows a growing log until somebody leafs back.
+  // Offset from the end of the log, so that the window follows new entries until the user pages back.
   const [back, setBack] = useState(0);
   const first = Math.min(firstColumn(logs), last);
   const to = Math.max(Math.min(last, first + COLUMNS - 1), last - back);
@@ -70,13 +70,13 @@ export function RaftParts({ seen, inside: shown }: PartsProps) {
   );
 }
 
-/** Leafs through the logs; null where they end. */
+/** Heading with buttons to page through the logs. A null callback disables its button. */
 function LogsHead({
   seen,
   older,
   newer,
 }: {
-  readonly seen: Seen;
+  readonly seen: InspectorContext;
   readonly older: (() => void) | null;
   readonly newer: (() => void) | null;
 }) {
@@ -108,8 +108,11 @@ function LogsHead({
   );
 }
 
-function stateFacts({ tongue, self, nameOf, inspection }: Seen, inside: RaftInside): Fact[] {
-  const { inspector } = tongue.inside;
+function stateFacts(
+  { tongue: context, self, nameOf, inspection }: InspectorContext,
+  inside: RaftInspection,
+): Fact[] {
+  const { inspector } = context.inside;
   const who = (replica: number | null): string => {
     if (replica === null) return inspector.nobody;
     return replica === self ? inspector.itself : nameOf(replica);
@@ -127,12 +130,15 @@ function stateFacts({ tongue, self, nameOf, inspection }: Seen, inside: RaftInsi
   ];
 }
 
-/** What an entry holds, in words. */
-function entryName({ tongue, inspection }: Seen, entry: ShownEntry): string {
-  const { inspector, feed } = tongue.inside;
+/** Describes a log entry's contents. */
+function entryName(
+  { tongue: context, inspection }: InspectorContext,
+  entry: InspectedEntry,
+): string {
+  const { inspector, feed } = context.inside;
   if (entry.kind !== 'command') return inspector.kinds[entry.kind];
   const record = inspection.operations.get(entry.id);
-  return record ? operationName(tongue, record) : feed.whose.unnamed;
+  return record ? operationName(context, record) : feed.whose.unnamed;
 }
 
 function Logs({
@@ -140,7 +146,7 @@ function Logs({
   rows,
   from,
 }: {
-  readonly seen: Seen;
+  readonly seen: InspectorContext;
   readonly rows: readonly (readonly LogCell[] | null)[];
   readonly from: number;
 }) {
@@ -180,7 +186,7 @@ function Logs({
   );
 }
 
-function Cell({ seen, cell }: { readonly seen: Seen; readonly cell: LogCell }) {
+function Cell({ seen, cell }: { readonly seen: InspectorContext; readonly cell: LogCell }) {
   const { inspector } = seen.tongue.inside;
   const { entry } = cell;
   const state = inspector.states[cell.state];
@@ -196,8 +202,14 @@ function Cell({ seen, cell }: { readonly seen: Seen; readonly cell: LogCell }) {
   );
 }
 
-/** The window's entries of the copy itself, newest first. */
-function Entries({ seen, cells }: { readonly seen: Seen; readonly cells: readonly LogCell[] }) {
+/** Lists the inspected replica's entries in the visible window, newest first. */
+function Entries({
+  seen,
+  cells,
+}: {
+  readonly seen: InspectorContext;
+  readonly cells: readonly LogCell[];
+}) {
   const { inspector } = seen.tongue.inside;
   const held = cells.filter(({ entry }) => entry !== null).toReversed();
   if (held.length === 0) return null;

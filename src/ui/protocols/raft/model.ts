@@ -1,14 +1,14 @@
-/** Raft on the model card. */
+/** Raft's content for the model card: which features are simulated, and the settings in effect. */
 import type { RaftConfig } from '../../../engine/index.ts';
-import { duration, span } from '../../../words/format.ts';
-import type { InsideMessages } from '../../../words/load-inside.ts';
+import { duration, span } from '../../../i18n/format.ts';
+import type { InsideMessages } from '../../../i18n/load-inside.ts';
 import type { Fact } from '../../base/facts.tsx';
-import type { ProtocolOnScreen, WhatRuns } from '../protocol.ts';
+import type { ProtocolUi, SimulatedFeatures } from '../protocol.ts';
 
 function raftRuns(
   words: InsideMessages['modelCard']['raft'],
   { preVote, checkQuorum, snapshotAfter, reads, membership }: RaftConfig,
-): WhatRuns {
+): SimulatedFeatures {
   const { executed, leftOut, leftOutWhen } = words;
   return {
     follows: words.follows,
@@ -44,7 +44,7 @@ function raftFacts(card: InsideMessages['modelCard'], config: RaftConfig): Fact[
   ];
 }
 
-export const raftModel: Omit<ProtocolOnScreen, 'Parts'> = {
+export const raftModel: Omit<ProtocolUi, 'Parts'> = {
   whatRuns: ({ modelCard }, { config }) => raftRuns(modelCard.raft, config as RaftConfig),
   facts: ({ modelCard }, { config }) => raftFacts(modelCard, config as RaftConfig),
   values: ({ asShipped: { values } }, { model }, whose) => {

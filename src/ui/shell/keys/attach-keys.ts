@@ -1,25 +1,25 @@
-/** All keys of the page, in one listener. Single keys rest while somebody types or turned them off. */
+/** The page's single keyboard listener. Single-key shortcuts are ignored while typing or if disabled. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { App } from '../../../store/state/app.ts';
 import type { State } from '../../../store/state/state.ts';
-import { obey } from '../../base/commands.ts';
+import { runShortcut } from '../../base/commands.ts';
 import type { Screen } from '../../base/screen.ts';
-import { watchPointed } from './pointed.ts';
+import { watchPointerFocus } from './pointer-focus.ts';
 
-/** Until the first run is on screen a key would act on a placeholder, which that run then replaces. */
+/** True once the first run is shown. Before that, a key would act on a placeholder run that is about to be replaced. */
 const hasRun = ({ slice, replaying }: State): boolean =>
   slice.traceHash !== '' && replaying === null;
 
 /**
- * `early`: keys pressed while the page was loading. They, and those that follow, wait for the first run.
- * Returns the undo.
+ * Attaches the keyboard listeners and returns a function that detaches them. `early` holds keys pressed during
+ * loading; these and later keys are queued until the first run is shown.
  */
 export function attachKeys(
   app: App,
   screen: StoreApi<Screen>,
   early?: readonly KeyboardEvent[],
 ): () => void {
-  const pointed = watchPointed(document);
+  const pointed = watchPointerFocus(document);
   let waiting = early && [...early];
   const release = (): void => {
     if (!waiting || !hasRun(app.store.getState())) return;
@@ -27,7 +27,7 @@ export function attachKeys(
     waiting = undefined;
     for (const event of keys) handle(event);
   };
-  // After the update that brings the run, not in the middle of it.
+  // Replay the queued keys after the store update finishes, not during it.
   const unwatch = app.store.subscribe(() => waiting && queueMicrotask(release));
   const onKeyDown = (event: KeyboardEvent): void => {
     if (waiting) waiting.push(event);
@@ -36,14 +36,15 @@ export function attachKeys(
   const handle = (event: KeyboardEvent): void => {
     if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return;
     const target = event.target instanceof Element ? event.target : null;
-    // A control chosen by keyboard keeps Enter and Space; one that a pointer pressed does not.
+    // A control focused by keyboard handles Enter and Space itself; one focused by a pointer does not.
     const own = (kinds: string): boolean => !pointed.is(target) && target?.closest(kinds) != null;
-    if (meant(app, screen, event, target, own)) event.preventDefault();
+    if (handleKey(app, screen, event, target, own)) event.preventDefault();
   };
-  // Some browsers press a button as Space comes up, whatever became of its going down.
+  // Some browsers click a button on Space keyup even if the keydown was prevented.
   const onKeyUp = (event: KeyboardEvent): void => {
     const target = event.target instanceof Element ? event.target : null;
-    if (event.key === ' ' && pointed.is(target) && pageKeys(app, target)) event.preventDefault();
+    if (event.key === ' ' && pointed.is(target) && shortcutsActive(app, target))
+      event.preventDefault();
   };
   document.addEventListener('keydown', onKeyDown);
   document.addEventListener('keyup', onKeyUp);
@@ -56,17 +57,17 @@ export function attachKeys(
   };
 }
 
-/** Where single keys are not the page's. A modeless panel leaves the page to the hands, so its keys, too. */
-const AWAY = 'input:not([type=radio]), select, textarea, dialog:not([data-modeless])';
+/** Elements in which single-key shortcuts are off. Modeless panels are exempt, since the page stays usable. */
+const NO_SHORTCUTS = 'input:not([type=radio]), select, textarea, dialog:not([data-modeless])';
 
-/** Whether single keys are the page's where focus is: not switched off, nobody types, no panel. */
-function pageKeys(app: App, target: Element | null): boolean {
+/** True if single-key shortcuts are enabled and focus is not in a form field or a modal panel. */
+function shortcutsActive(app: App, target: Element | null): boolean {
   const { singleKeys } = app.store.getState();
-  return singleKeys && !target?.closest(AWAY);
+  return singleKeys && !target?.closest(NO_SHORTCUTS);
 }
 
-/** Acts on a key; whether it meant something. */
-function meant(
+/** Runs the shortcut for a key. Returns true if the key was handled. */
+function handleKey(
   app: App,
   screen: StoreApi<Screen>,
   event: KeyboardEvent,
@@ -75,14 +76,14 @@ function meant(
 ): boolean {
   const { beat, panel } = app.store.getState();
   if (event.key === 'Enter') {
-    // Held down it is one press; behind a panel nothing is asked.
+    // Enter advances the opening, but not on key repeat or while a panel is open.
     if (event.repeat || beat === null || panel !== null || target?.closest('dialog')) return false;
     if (own('button, a, input, select, summary, [tabindex]')) return false;
     app.actions.proceed();
     return true;
   }
-  if (!pageKeys(app, target)) return false;
-  // Space on a focused control presses it.
+  if (!shortcutsActive(app, target)) return false;
+  // Leave Space to a keyboard-focused control.
   if (event.key === ' ' && own('button, a, input, summary, [role=button]')) return false;
-  return obey(event, { app, screen, target });
+  return runShortcut(event, { app, screen, target });
 }

@@ -1,13 +1,13 @@
-/** Snip per cable, a thud when a group lets go, a chime on repair; a short buzz where there is one. */
+/** Plays a snip when a link is cut (with a vibration if supported), a thud on a partition, and a chime on repair. */
 import type { App } from '../../../store/state/app.ts';
 import type { Sound } from './sound.ts';
 
-/** Silence is the rule: who wants to hear them fetches them, and one that does not come is silent. */
+/** Sound is off by default, so its module is lazy-loaded. A failed load is ignored. */
 const play = (sound: Sound): void => {
   import('./sound.ts').then((here) => here.play(sound)).catch(() => undefined);
 };
 
-/** Returns the undo. */
+/** Plays sounds on store changes. Returns a function that unsubscribes. */
 export function attachSounds(app: App): () => void {
   return app.store.subscribe((now, before) => {
     if (!now.sound || now.slice === before.slice || now.rewinding) return;

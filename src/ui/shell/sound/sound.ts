@@ -1,4 +1,4 @@
-/** Three short sounds, made on the spot: no files. Off by default; each under 200 ms. */
+/** Three sounds synthesized with Web Audio, each under 200 ms. Off by default. */
 
 let context: AudioContext | null = null;
 
@@ -13,7 +13,7 @@ interface Tone {
   readonly type: OscillatorType;
   readonly from: number;
   readonly to: number;
-  /** Seconds. */
+  /** Duration in seconds. */
   readonly lasts: number;
   readonly after: number;
   readonly volume: number;
@@ -47,7 +47,7 @@ const SOUNDS: Readonly<Record<Sound, readonly Tone[]>> = {
   ],
 };
 
-/** Plays it if the browser can; silence is not an error. */
+/** Plays a sound, or does nothing if the browser lacks Web Audio. */
 export function play(sound: Sound): void {
   const audio = output();
   if (audio) for (const each of SOUNDS[sound]) tone(audio, each);

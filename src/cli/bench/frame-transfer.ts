@@ -1,0 +1,54 @@
+/**
+ * P8: cost of sending a frame from the worker to the page as one transferred buffer, relative to a structured
+ * clone of the frame's objects. Uses three runs, as in the comparison view.
+ */
+import { MODES, createSimulation, ENGINE_REVISION } from '../../engine/index.ts';
+import type { Mode } from '../../engine/index.ts';
+import { decodeFrame, encodeFrame } from '../../worker/run/frame.ts';
+import type { Frame } from '../../worker/run/frame.ts';
+import { takePicture } from '../../worker/run/picture.ts';
+import { interleaved, measuredRow } from './rows.ts';
+import type { BenchRow } from './rows.ts';
+
+const CUSTOMERS = 200;
+const MOMENT = 8_000_000;
+const TIMES = 2000;
+const ROUNDS = 9;
+
+function frameUnder(mode: Mode): Frame {
+  const simulation = createSimulation({
+    scenario: 'mumbai',
+    mode,
+    settings: [{ path: 'crowd.size', value: CUSTOMERS }],
+    seed: 7,
+    interventions: [],
+    engineRevision: ENGINE_REVISION,
+  });
+  simulation.runUntil(MOMENT);
+  return takePicture(simulation);
+}
+
+/** Returns a function that encodes, transfers and decodes a frame, reusing the buffer. */
+function transferFrame(frame: Frame): () => void {
+  let spare: Float64Array | undefined;
+  return () => {
+    const block = encodeFrame(frame, spare);
+    spare = structuredClone(block, { transfer: [block.buffer as ArrayBuffer] });
+    decodeFrame(spare);
+  };
+}
+
+export function frameTransferCost(): BenchRow {
+  const frames = MODES.map(frameUnder);
+  const ours = frames.map(transferFrame);
+  const repeated = (works: readonly (() => void)[]) => () => {
+    for (let i = 0; i < TIMES; i++) for (const work of works) work();
+  };
+  const clones = frames.map((frame) => () => void structuredClone(frame));
+  const [packed = 0, cloned = 1] = interleaved([repeated(ours), repeated(clones)], ROUNDS);
+  return measuredRow('P8', packed / cloned, {
+    microsForThree: Number(((packed * 1000) / TIMES).toPrecision(3)),
+    clonedForThree: Number(((cloned * 1000) / TIMES).toPrecision(3)),
+    messages: frames.reduce((sum, { flights }) => sum + flights.length, 0),
+  });
+}

@@ -1,0 +1,315 @@
+/**
+ * Checks a history against every consistency model, giving a verdict and proof for each. Verdicts rest on what
+ * clients saw; only the eventual models may use replica state. Verdicts are consistent: if a model holds, so do
+ * all weaker ones.
+ */
+import type { HistoryEvent, OperationRecord } from '../history/history.ts';
+import type { RecordedHistory } from '../history/recorded.ts';
+import { eventsOf } from '../history/recorder.ts';
+import { INITIAL, clientOf } from '../model.ts';
+import type { OperationId, VersionId } from '../model.ts';
+import { imported } from './imported.ts';
+import type { Judgement } from './judgement.ts';
+import { CONSISTENCY_MODELS, WEAKER } from './lattice.ts';
+import type { ConsistencyModel } from './lattice.ts';
+import { LinearizabilityChecker } from './linearizability.ts';
+import { judgeLinearizable } from './search/judge.ts';
+import { SESSION_GUARANTEES } from './session-state.ts';
+import { SessionChecker } from './sessions.ts';
+import type { Staleness } from './staleness.ts';
+import type { Guarantee, SessionViolation, Verdict } from './verdict.ts';
+import { convergenceOfReads, convergenceOfReplicas } from './weak/agreement.ts';
+import type { ConvergenceResult, ReplicaConvergence } from './weak/agreement.ts';
+import type { ModelVerdict } from './weak/judged.ts';
+import { WEAK_MODELS, WeakModels } from './weak/models.ts';
+import type { WeakModel } from './weak/models.ts';
+import { transactionsOfRecords } from './weak/of-records.ts';
+import type { ModelProof } from './weak/proof.ts';
+import { concurrentPairs, proofOfLag, recencyOf } from './weak/recency.ts';
+import type { Bounds } from './weak/recency.ts';
+import { judgeTransactions } from './weak/transactional.ts';
+import type { WeakModelTransaction } from './weak/transactions.ts';
+
+export interface ModelResult {
+  readonly verdict: Verdict;
+  /**
+   * Why the verdict is unknown. `undecided`: some reads have an ambiguous writer. `budget`: the search ran out of
+   * steps. `unsettled`: the network is partitioned or a write is pending. `other`: the model does not apply to
+   * this history.
+   */
+  readonly why: ModelVerdict['why'] | 'unsettled' | 'other';
+  readonly basis: 'values' | 'state';
+  /** Number of reads (or writes, for convergence) that tested the model. At 0, `ok` is vacuous. */
+  readonly checked: number;
+  /** History indices of the operations that show a violation. `proof` is set for ordering violations. */
+  readonly operations: readonly number[];
+  readonly proof: ModelProof | null;
+}
+
+export interface ModelReport {
+  readonly rungs: Readonly<Record<ConsistencyModel, ModelResult>>;
+  readonly counts: {
+    readonly operations: number;
+    /** Completed operations that report the version they observed. */
+    readonly reads: number;
+    /** Overlapping pairs of operations on the same key, at least one of them a write. */
+    readonly concurrent: number;
+    /** Operations whose outcome is unknown. */
+    readonly pending: number;
+  };
+  /** The greatest staleness of any read. */
+  readonly worst: Staleness;
+}
+
+export interface ModelReportOptions {
+  /** Observed replica state. Without it, convergence is judged from the final reads. */
+  readonly copies?: ReplicaConvergence;
+  /** Staleness bounds. The default, 10 writes and 5 s, is Azure Cosmos DB's tightest for one region. */
+  readonly bounds?: Bounds;
+  /** Maximum number of operation placements in the search for a sequential order. */
+  readonly budget?: number;
+}
+
+const BOUNDS: Bounds = { k: 10, t: 5_000_000 };
+
+/** Checks a simulated run's history against every consistency model. */
+export function modelReportOf(
+  records: readonly OperationRecord[],
+  options: ModelReportOptions = {},
+): ModelReport {
+  return judged(records, options, 0, null);
+}
+
+/**
+ * Checks an imported history against every model; null if it is not a register history. If reads have ambiguous
+ * writers, linearizability needs a search; pass `judgement` to reuse its result.
+ */
+export function modelReportOfRecorded(
+  history: RecordedHistory,
+  judgement: Judgement | null = null,
+  options: ModelReportOptions = {},
+): ModelReport | null {
+  const found = imported(history);
+  if (!found) return null;
+  const { records, undecided } = found;
+  const searched = undecided > 0 ? (judgement ?? judgeLinearizable(history)) : null;
+  // Imported histories have event indices instead of times, so the time bound cannot be checked.
+  const bounds = { k: options.bounds?.k ?? BOUNDS.k, t: Infinity };
+  return judged(records, { ...options, bounds }, undecided, searched);
+}
+
+/** Checks an imported history against one weak model, from sessions and values, ignoring real time. */
+export function judgeRecorded(history: RecordedHistory, model: WeakModel): ModelVerdict | null {
+  const found = imported(history);
+  if (!found) return null;
+  const judged = new WeakModels(transactionsOfRecords(found.records)).judge(model);
+  const isSure = judged.verdict !== 'ok' || found.undecided === 0;
+  return isSure ? judged : { verdict: 'unknown', why: 'undecided', proof: null };
+}
+
+/** Checks a transactional history. Only read committed, read atomic and causal convergence apply. */
+export function modelReportOfTransactions(
+  transactions: readonly WeakModelTransaction[],
+): ModelReport {
+  const { rc, ra, cc } = judgeTransactions(transactions);
+  const accesses = transactions.map((each) => each.accesses);
+  const reads = accesses.flat().filter(({ f }) => f === 'read').length;
+  const result = ({ verdict, why, proof }: ModelVerdict): ModelResult => {
+    const operations = proof?.operations ?? [];
+    return { verdict, why, basis: 'values', checked: reads, operations, proof };
+  };
+  const other: ModelResult = {
+    ...result({ verdict: 'unknown', why: null, proof: null }),
+    why: 'other',
+  };
+  const results = Object.fromEntries(
+    CONSISTENCY_MODELS.map((model) => [model, { ...other, checked: 0 }]),
+  ) as Record<ConsistencyModel, ModelResult>;
+  results['read-committed'] = result(rc);
+  results['read-atomic'] = result(ra);
+  results['causal-convergence'] = result(cc);
+  const pending = transactions.filter(({ certain }) => !certain).length;
+  const counts = { operations: transactions.length, reads, concurrent: 0, pending };
+  return { rungs: propagateVerdicts(results), counts, worst: { k: 0, t: 0 } };
+}
+
+function judged(
+  records: readonly OperationRecord[],
+  { copies: replicas, bounds = BOUNDS, budget }: ModelReportOptions,
+  undecided: number,
+  offline: Judgement | null,
+): ModelReport {
+  const transactions = transactionsOfRecords(records);
+  const replay = new HistoryReplay(records);
+  const reads = transactions.filter(
+    ({ accesses, certain }) => certain && accesses[0]?.f === 'read',
+  ).length;
+  const result = (
+    found: Partial<ModelResult> & Pick<ModelResult, 'verdict'>,
+    exact = undecided === 0,
+  ): ModelResult => {
+    const operations = found.proof?.operations ?? [];
+    const all = { why: null, basis: 'values', checked: reads, operations, proof: null } as const;
+    // If some reads could not be attributed, `ok` is downgraded to `unknown`.
+    const open = { verdict: 'unknown', why: 'undecided' } as const;
+    return { ...all, ...found, ...(exact || found.verdict !== 'ok' ? {} : open) };
+  };
+  const models = new WeakModels(transactions, budget);
+  const results: Partial<Record<ConsistencyModel, ModelResult>> = {};
+  results.linearizable = offline
+    ? result(ofJudgement(offline), true)
+    : result(replay.linearizable(models));
+  const holds = (model: ConsistencyModel): boolean =>
+    results[model]?.verdict === 'ok' ||
+    CONSISTENCY_MODELS.some((other) => WEAKER[other].includes(model) && holds(other));
+  const { operations } = results.linearizable;
+  for (const model of WEAK_MODELS) {
+    results[model] = holds(model)
+      ? result({ verdict: 'ok' }, true)
+      : result(models.judge(model, operations));
+  }
+  const sessions = replay.sessions(models, holds('weak-causal'));
+  for (const guarantee of SESSION_GUARANTEES) results[guarantee] = result(sessions[guarantee]);
+  const { first, worst, reads: measured } = recencyOf(replay.events, replay.lookup, bounds);
+  results['bounded-staleness'] = result({
+    verdict: first === null ? 'ok' : 'violated',
+    checked: measured,
+    proof: first === null ? null : proofOfLag(records, replay.place(first)),
+  });
+  Object.assign(results, agreement(records, replicas));
+  return {
+    rungs: propagateVerdicts(results as Record<ConsistencyModel, ModelResult>),
+    counts: {
+      operations: records.length,
+      reads,
+      concurrent: concurrentPairs(records),
+      pending: records.filter(({ outcome }) => outcome === null || outcome === 'unknown').length,
+    },
+    worst,
+  };
+}
+
+function ofJudgement({
+  verdict,
+  witness,
+}: Judgement): Pick<ModelResult, 'verdict' | 'why' | 'proof'> {
+  const why = verdict === 'unknown' ? 'budget' : null;
+  if (!witness) return { verdict, why, proof: null };
+  const { operations, edges: cycle, blame } = witness;
+  const kind = cycle.length > 0 ? 'cycle' : 'search';
+  return { verdict, why, proof: { kind, operations, blame, cycle, support: [] } };
+}
+
+function agreement(
+  records: readonly OperationRecord[],
+  replicas: ReplicaConvergence | undefined,
+): Record<'eventual' | 'strong-eventual', ModelResult> {
+  const basis = replicas ? 'state' : 'values';
+  const result = ({ verdict, checked, operations }: ConvergenceResult): ModelResult => {
+    const why = verdict === 'unknown' ? 'unsettled' : null;
+    return { verdict, why, basis, checked, operations, proof: null };
+  };
+  if (replicas) {
+    const found = convergenceOfReplicas(records, replicas);
+    return {
+      eventual: result(found.eventual),
+      'strong-eventual': result(found['strong-eventual']),
+    };
+  }
+  const eventual = result(convergenceOfReads(records));
+  // Strong eventual consistency cannot be checked without replica state.
+  const notApplicable = { ...eventual, verdict: 'unknown', why: 'other', checked: 0 } as const;
+  return { eventual, 'strong-eventual': notApplicable };
+}
+
+/** Resolves unknown verdicts from violated weaker models and satisfied stronger ones. */
+function propagateVerdicts(
+  results: Record<ConsistencyModel, ModelResult>,
+): Record<ConsistencyModel, ModelResult> {
+  for (const model of CONSISTENCY_MODELS.toReversed()) {
+    const broken = WEAKER[model].find((weaker) => results[weaker].verdict === 'violated');
+    if (broken && results[model].verdict === 'unknown') results[model] = results[broken];
+  }
+  for (const model of CONSISTENCY_MODELS) {
+    if (results[model].verdict !== 'ok') continue;
+    for (const weaker of WEAKER[model]) {
+      const { verdict, basis } = results[weaker];
+      if (verdict !== 'unknown') continue;
+      const checked = Math.max(results[weaker].checked, results[model].checked);
+      results[weaker] = { verdict: 'ok', why: null, basis, checked, operations: [], proof: null };
+    }
+  }
+  return results;
+}
+
+/** Replays operation records through the online checkers. */
+class HistoryReplay {
+  readonly events: readonly HistoryEvent[];
+  private readonly records: readonly OperationRecord[];
+  private readonly places: ReadonlyMap<OperationId, number>;
+
+  constructor(records: readonly OperationRecord[]) {
+    this.records = records;
+    this.places = new Map(records.map(({ id }, place) => [id, place]));
+    // Remove the holes left by events that carry no information.
+    this.events = eventsOf(records).filter(() => true);
+  }
+
+  readonly lookup = (id: OperationId): OperationRecord | undefined =>
+    this.records[this.places.get(id) ?? -1];
+
+  /** Index of an operation in the history, or -1 if absent. */
+  place(id: OperationId): number {
+    return this.places.get(id) ?? -1;
+  }
+
+  linearizable(models: WeakModels): Pick<ModelResult, 'verdict' | 'proof' | 'operations'> {
+    const checker = new LinearizabilityChecker();
+    for (const event of this.events) {
+      const found = checker.push(event);
+      if (!found) continue;
+      const places = found.operations.map((id) => this.place(id)).filter((at) => at >= 0);
+      const operations = places.toSorted((a, b) => a - b);
+      const proof: ModelProof | null =
+        found.kind === 'thin-air'
+          ? { kind: found.kind, operations, blame: this.place(found.blame), cycle: [], support: [] }
+          : models.proofInTime(operations);
+      return { verdict: 'violated', proof, operations: proof?.operations ?? operations };
+    }
+    return { verdict: 'ok', proof: null, operations: [] };
+  }
+
+  /** Checks the session guarantees. With `hold` they are known to hold and only the counts are needed. */
+  sessions(
+    models: WeakModels,
+    hold: boolean,
+  ): Record<Guarantee, Pick<ModelResult, 'verdict' | 'checked' | 'proof'>> {
+    const checker = new SessionChecker(this.isOlder, hold ? undefined : Infinity);
+    for (const event of this.events) checker.push(event, this.lookup(event.operation)!);
+    const clients = [...new Set(this.records.map(({ client }) => client))];
+    const all = clients.map((client) => checker.status(client));
+    return Object.fromEntries(
+      SESSION_GUARANTEES.map((guarantee) => {
+        const counts = all.map((status) => status[guarantee]);
+        const checked = counts.reduce((sum, each) => sum + each.checked - each.undecided, 0);
+        const first = checker.violations.find((found) => found.guarantee === guarantee);
+        const proof = first ? this.proofOf(first, models) : null;
+        return [guarantee, { verdict: first ? 'violated' : 'ok', checked, proof }];
+      }),
+    ) as Record<Guarantee, Pick<ModelResult, 'verdict' | 'checked' | 'proof'>>;
+  }
+
+  private proofOf({ blame, returned, expected }: SessionViolation, models: WeakModels) {
+    const from = this.place(returned);
+    // A version that was never written is an invalid read, not a stale one.
+    if (from < 0 && returned !== INITIAL) return models.proofOfFlaw();
+    return models.proofOfOld(this.place(blame), from, this.place(expected));
+  }
+
+  /** Orders two versions written by the same client, provided the earlier write was acknowledged. */
+  private readonly isOlder = (a: VersionId, b: VersionId): number | undefined => {
+    if (clientOf(a) !== clientOf(b)) return undefined;
+    const earlier = this.lookup(Math.min(a, b));
+    return earlier?.outcome === 'ok' ? a - b : undefined;
+  };
+}

@@ -1,0 +1,33 @@
+/**
+ * Tracks versions written before a mode switch, for a checker that sees only later operations. A partitioned
+ * replica may still return such a version: each may take effect once, until a version written after the switch has
+ * been observed.
+ */
+import { clientOf } from '../model.ts';
+import type { ClientId, VersionId } from '../model.ts';
+
+export class PreSwitchVersions {
+  /** Each client's first version after the switch. The client's lower versions predate the switch. */
+  private readonly first = new Map<ClientId, VersionId>();
+  private readonly seen = new Set<VersionId>();
+
+  made(version: VersionId): void {
+    const client = clientOf(version);
+    if (!this.first.has(client)) this.first.set(client, version);
+  }
+
+  /** True the first time a version from before the switch is observed. */
+  appears(version: VersionId): boolean {
+    const first = this.first.get(clientOf(version)) ?? Infinity;
+    if (version >= first || this.seen.has(version)) return false;
+    this.seen.add(version);
+    return true;
+  }
+
+  clone(): PreSwitchVersions {
+    const copy = new PreSwitchVersions();
+    for (const [client, version] of this.first) copy.first.set(client, version);
+    for (const version of this.seen) copy.seen.add(version);
+    return copy;
+  }
+}

@@ -1,0 +1,35 @@
+/** A search for a linearization that runs in resumable slices. */
+export interface IncrementalSearch {
+  /** Number of configurations explored so far. */
+  readonly steps: number;
+  /**
+   * After a failed search: the prefix before event `reached` is linearizable, and no order gets past event `limit`
+   * if operations that fail later are left out.
+   */
+  readonly reached: number;
+  readonly limit: number;
+  /** Runs for about `steps`. Returns true if linearizable, false if not, null if unfinished. */
+  run(steps: number): boolean | null;
+}
+
+/** Sorting this many operations costs about as much as exploring one configuration. */
+const OPERATIONS_A_STEP = 100;
+
+/** Wraps a check that needs no search and finishes in about the time it takes to sort the operations. */
+export class DirectCheck implements IncrementalSearch {
+  steps = 0;
+  readonly reached = 0;
+  readonly limit = Infinity;
+  private readonly operations: number;
+  private readonly hasOrder: () => boolean;
+
+  constructor(operations: number, hasOrder: () => boolean) {
+    this.operations = operations;
+    this.hasOrder = hasOrder;
+  }
+
+  run(): boolean {
+    this.steps = Math.ceil(this.operations / OPERATIONS_A_STEP);
+    return this.hasOrder();
+  }
+}

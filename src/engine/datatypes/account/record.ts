@@ -1,0 +1,133 @@
+/**
+ * A bank account: the balance, and every posting by id with its result. This makes postings idempotent and rejects
+ * one that arrives after its own undo (Helland 2007, "Life beyond Distributed Transactions").
+ */
+import type { Change, Content, Json, OperationId } from '../../model.ts';
+import { actionFieldsOf } from '../record.ts';
+import type { ChangeContext, Kind, ChangeResult } from '../record.ts';
+
+/** `held`: reserved until the coordinator settles or undoes it. `busy`: rejected because of overload. */
+type PostingStatus = 'done' | 'held' | 'refused' | 'undone' | 'busy';
+
+export interface Posting {
+  readonly id: OperationId;
+  /** Change to the balance in rupees; negative for a debit. */
+  readonly amount: number;
+  readonly fate: PostingStatus;
+}
+
+export interface Account {
+  readonly balance: number;
+  readonly postings: readonly Posting[];
+}
+
+export const accountOf = ({ data, is }: Content): Account =>
+  (is as unknown as Account | undefined) ?? { balance: data ?? 0, postings: [] };
+const contentOf = (account: Account): Content => ({
+  data: account.balance,
+  is: account as unknown as Json,
+});
+
+const postingOf = ({ postings }: Account, id: OperationId): Posting | undefined =>
+  postings.find((posting) => posting.id === id);
+
+/** Adds a posting, replacing any with the same id, and updates the balance. */
+function post(account: Account, posting: Posting): Account {
+  const was = postingOf(account, posting.id);
+  const counts = (one: Posting | undefined): number =>
+    one && (one.fate === 'done' || (one.fate === 'held' && one.amount < 0)) ? one.amount : 0;
+  return {
+    balance: account.balance + counts(posting) - counts(was),
+    postings: was
+      ? account.postings.with(account.postings.indexOf(was), posting)
+      : [...account.postings, posting],
+  };
+}
+
+const ACTS: Readonly<Record<string, { readonly sign: 1 | -1; readonly fate: 'done' | 'held' }>> = {
+  take: { sign: -1, fate: 'done' },
+  give: { sign: 1, fate: 'done' },
+  'hold-to-take': { sign: -1, fate: 'held' },
+  'hold-to-give': { sign: 1, fate: 'held' },
+};
+
+const DECLINE = { kind: 'act', name: 'decline', fields: {} } as const;
+
+function change(seen: Content, request: Change, { id = 0 }: ChangeContext): Content | null {
+  const account = accountOf(seen);
+  if (request.kind !== 'act') return null;
+  const of = request.fields['of'];
+  if (of !== undefined) {
+    const posting = postingOf(account, Number(of));
+    const isSettled = request.name === 'settle';
+    // Settling a posting that is not held changes nothing. An undo that arrives early is recorded.
+    if (isSettled && posting?.fate !== 'held') return seen;
+    const { amount = 0 } = posting ?? {};
+    return contentOf(
+      post(account, { id: Number(of), amount, fate: isSettled ? 'done' : 'undone' }),
+    );
+  }
+  if (request.name === DECLINE.name)
+    return postingOf(account, id)
+      ? seen
+      : contentOf(post(account, { id, amount: 0, fate: 'busy' }));
+  const act = ACTS[request.name];
+  if (!act || postingOf(account, id)) return act ? seen : null;
+  const amount = act.sign * Number(request.fields['amount']);
+  const fate = amount < 0 && account.balance + amount < 0 ? 'refused' : act.fate;
+  return contentOf(post(account, { id, amount, fate }));
+}
+
+function resultOf(content: Content, id: OperationId, request: Change): ChangeResult {
+  const settles = actionFieldsOf(request, 'settle') ?? actionFieldsOf(request, 'undo');
+  const fate = postingOf(accountOf(content), settles ? Number(settles['of']) : id)?.fate;
+  if (actionFieldsOf(request, 'undo')) return 'ok';
+  if (fate === 'busy') return 'overload';
+  return fate === 'done' || (fate === 'held' && !settles) ? 'ok' : 'insufficient';
+}
+
+/** Injected bug: a retried id is posted again. */
+const forgets: Partial<Kind> = {
+  change: (seen, request, at) => {
+    const { balance, postings } = accountOf(seen);
+    const otherPostings = postings.filter(({ id }) => id !== at.id);
+    return change(contentOf({ balance, postings: otherPostings }), request, at);
+  },
+};
+
+/** Injected bug: an undo that arrives before its posting is ignored. */
+const forgetsUndos: Partial<Kind> = {
+  change: (seen, request, at) => {
+    const undo = actionFieldsOf(request, 'undo');
+    const isEarly = undo && !postingOf(accountOf(seen), Number(undo['of']));
+    return isEarly ? seen : change(seen, request, at);
+  },
+};
+
+export const account: Kind = {
+  name: 'account',
+  // Only other services call an account; clients have no actions on it.
+  acts: [],
+  serves: [...Object.keys(ACTS), 'settle', 'undo'],
+  initial: (written) => contentOf({ balance: written, postings: [] }),
+  change,
+  told: resultOf,
+  // Settle and undo are never declined, because the bank has already committed to them.
+  decline: (request) => (request.kind === 'act' && ACTS[request.name] ? DECLINE : null),
+  mistakes: { 'forgets-ids': forgets, 'forgets-undos': forgetsUndos },
+};
+
+/**
+ * Rupees spent from a credit that a saga later cancelled: the amount by which the remaining postings, in order,
+ * would have overdrawn the account.
+ */
+export function spentOfCancelled({ postings }: Account, opening: number): number {
+  let [balance, cancelled, spent] = [opening, 0, 0];
+  for (const posting of postings) {
+    if (posting.fate === 'undone' && posting.amount > 0) cancelled += posting.amount;
+    if (posting.fate !== 'done') continue;
+    balance += posting.amount;
+    if (posting.amount < 0) spent = Math.max(spent, Math.min(cancelled, -balance));
+  }
+  return spent;
+}

@@ -1,0 +1,75 @@
+/**
+ * An account at a clearing centre, as in NEFT: orders queue up and are paid in the next batch. Orders are
+ * deduplicated by id and answered when their batch settles. The balance is checked only then, whereas real NEFT
+ * debits the payer at once.
+ */
+import type { Content, Json, Micros, OperationId } from '../../model.ts';
+import { actionFieldsOf } from '../record.ts';
+import type { Kind } from '../record.ts';
+
+export interface Cleared {
+  readonly id: OperationId;
+  /** Change to the balance in rupees; always negative. */
+  readonly amount: number;
+  readonly fate: 'queued' | 'done' | 'refused';
+  /** Time at which the order's batch settled, by the clearing centre's clock. */
+  readonly batch?: Micros;
+}
+
+interface Clearing {
+  readonly balance: number;
+  readonly postings: readonly Cleared[];
+}
+
+/** NEFT settles every half hour (RBI, December 2019). */
+export const CLEARING_INTERVAL: Micros = 1_800_000_000;
+
+export const clearingOf = ({ data, is }: Content): Clearing =>
+  (is as unknown as Clearing | undefined) ?? { balance: data ?? 0, postings: [] };
+const contentOf = (clearing: Clearing): Content => ({
+  data: clearing.balance,
+  is: clearing as unknown as Json,
+});
+
+/** Settles the queued orders in arrival order, refusing those that the balance does not cover. */
+function settled({ balance: before, postings: all }: Clearing, batch: Micros): Clearing {
+  let balance = before;
+  const postings = all.map((posting): Cleared => {
+    if (posting.fate !== 'queued') return posting;
+    const isCovered = balance + posting.amount >= 0;
+    if (isCovered) balance += posting.amount;
+    return { ...posting, fate: isCovered ? 'done' : 'refused', batch };
+  });
+  return { balance, postings };
+}
+
+const batches = (every: Micros): NonNullable<Kind['batches']> => ({
+  every,
+  first: (content) => clearingOf(content).postings.find(({ fate }) => fate === 'queued')?.id,
+});
+
+export const clearing: Kind = {
+  name: 'clearing',
+  // Only order books call a clearing account; clients have no actions on it.
+  acts: [],
+  serves: ['order'],
+  initial: (written) => contentOf({ balance: written, postings: [] }),
+  change: (seen, request, { id = 0 }) => {
+    const { balance, postings } = clearingOf(seen);
+    const batch = actionFieldsOf(request, 'batch');
+    if (batch) return contentOf(settled({ balance, postings }, Number(batch['at'])));
+    const order = actionFieldsOf(request, 'order');
+    if (!order) return null;
+    if (postings.some((posting) => posting.id === id)) return seen;
+    const queued = { id, amount: -Number(order['amount']), fate: 'queued' } as const;
+    return contentOf({ balance, postings: [...postings, queued] });
+  },
+  told: (content, id, request) => {
+    if (actionFieldsOf(request, 'batch')) return 'ok';
+    const fate = clearingOf(content).postings.find((posting) => posting.id === id)?.fate;
+    if (fate === 'refused') return 'insufficient';
+    return fate === 'done' ? 'ok' : null;
+  },
+  batches: batches(CLEARING_INTERVAL),
+  under: ({ every }) => (every === undefined ? {} : { batches: batches(every) }),
+};

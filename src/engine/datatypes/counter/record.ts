@@ -1,0 +1,57 @@
+/**
+ * A counter for likes, stars or stock. A replica never takes more than it sees, but concurrent decrements can
+ * drive the total below zero.
+ */
+import type { Content, Json } from '../../model.ts';
+import type { RequestedChange, Kind } from '../record.ts';
+import { EMPTY, add, join, summed, total } from './state.ts';
+import type { PnCounter } from './state.ts';
+
+export interface CounterState extends PnCounter {
+  /** The initial value from the scenario, equal on all replicas. */
+  readonly from: number;
+}
+
+export const counterStateOf = ({ data, is }: Content): CounterState =>
+  (is as unknown as CounterState | undefined) ?? { ...EMPTY, from: data ?? 0 };
+export const contentOf = (state: CounterState): Content => ({
+  data: state.from + total(state),
+  is: state as unknown as Json,
+});
+
+const joinedBy =
+  (merge: typeof join) =>
+  (a: Content, b: Content): Content => {
+    const state = counterStateOf(a);
+    const other = counterStateOf(b);
+    return contentOf({ ...merge(state, other), from: state.from });
+  };
+
+/** How far the value is below the minimum possible, for any outcome of the unanswered changes. */
+export function missing(
+  content: Content,
+  requests: readonly RequestedChange[],
+  first: Content,
+): number {
+  const least = requests.reduce((sum, { change, outcome }) => {
+    if (change.kind === 'act' || outcome === 'failed' || outcome === 'declined') return sum;
+    const amount = change.kind === 'add' ? change.amount : -change.amount;
+    return sum + (outcome === 'ok' ? amount : Math.min(0, amount));
+  }, first.data ?? 0);
+  return Math.max(0, least - (content.data ?? 0));
+}
+
+export const counter: Kind = {
+  name: 'counter',
+  initial: (written) => contentOf({ ...EMPTY, from: written }),
+  change: (seen, change, { replica }) => {
+    const state = counterStateOf(seen);
+    if (change.kind === 'act') return null;
+    if (change.kind === 'pay' && state.from + total(state) < change.amount) return null;
+    const amount = change.kind === 'add' ? change.amount : -change.amount;
+    return contentOf({ ...state, ...add(state, replica, amount) });
+  },
+  join: joinedBy(join),
+  missing,
+  mistakes: { 'adds-when-merging': { join: joinedBy(summed) } },
+};

@@ -1,0 +1,124 @@
+/**
+ * A bounded counter without transfers (Balegas et al. 2015): the stock is split up front and each replica sells
+ * only its own share. Nothing is oversold, but one replica may refuse while another has stock.
+ *
+ * After a mode switch no replica knows the true remainder, so each records a snapshot of what it knew:
+ * - replicas that sell independently split the remainder only once they have all the snapshots;
+ * - a majority sells the remainder minus the shares of replicas whose snapshots it lacks.
+ *
+ * The cost: while a replica stays partitioned across a switch to independent selling, no replica can sell.
+ */
+import type { Content, ReplicaId } from '../../model.ts';
+import { takenBy } from '../record.ts';
+import type { ReachablePeers, ChangeContext, Kind, ModeSwitchContext } from '../record.ts';
+import { gainOf, give, joinTransfers } from './transfers.ts';
+import type { RightsTransfers } from './transfers.ts';
+import { contentOf, counter, counterStateOf } from './record.ts';
+import type { CounterState } from './record.ts';
+import { EMPTY, join, netOf, total } from './state.ts';
+import type { PnCounter } from './state.ts';
+
+/** The merged snapshots that replicas took at a mode switch, as far as they have been received. */
+interface SwitchSnapshots extends PnCounter {
+  readonly since: ModeSwitchContext['since'];
+  readonly copies: number;
+  /** The replicas whose snapshots are included, ascending. */
+  readonly of: readonly ReplicaId[];
+}
+
+interface Shared extends CounterState {
+  /** Snapshots from the last switch to independent selling; absent if there was none. */
+  readonly versions?: SwitchSnapshots;
+  /** Snapshots from the last switch to a replicated log; absent if there was none. */
+  readonly log?: SwitchSnapshots;
+  readonly gifts?: RightsTransfers;
+}
+
+const sharedOf = (content: Content): Shared => counterStateOf(content);
+
+const isWhole = ({ of, copies }: SwitchSnapshots): boolean => of.length === copies;
+
+/** The amount that a replica may take without coordination. */
+function partOf(state: Shared, replica: ReplicaId, copies: number): number {
+  const { from, versions, gifts } = state;
+  if (versions && !isWhole(versions)) return 0;
+  const then = versions ?? EMPTY;
+  const left = from + total(then);
+  const part = Math.floor(left / copies) + (replica < left % copies ? 1 : 0);
+  const gain = gainOf(gifts, versions?.since ?? 0, replica);
+  return part + gain + netOf(state, replica) - netOf(then, replica);
+}
+
+/** The amount that a replicated log may take: all but the shares of replicas with no snapshot. */
+function commonIn(state: Shared): number {
+  const { from, log, versions } = state;
+  const left = from + total(state);
+  if (!log || isWhole(log)) return left;
+  // Another replica may have received all the snapshots and be selling its share.
+  if (versions && !isWhole(versions)) return 0;
+  const unheard = Array.from({ length: log.copies }, (_, replicaId) => replicaId).filter(
+    (replicaId) => !log.of.includes(replicaId),
+  );
+  return unheard.reduce((sum, replicaId) => sum - partOf(state, replicaId, log.copies), left);
+}
+
+/** Merges snapshots from the same mode switch; otherwise the later switch wins. */
+function joined(
+  a: SwitchSnapshots | undefined,
+  b: SwitchSnapshots | undefined,
+): SwitchSnapshots | undefined {
+  if (!a || !b || a.since !== b.since) return (a?.since ?? -1) > (b?.since ?? -1) ? a : b;
+  const of = [...new Set([...a.of, ...b.of])].sort((one, other) => one - other);
+  return { ...a, ...join(a, b), of };
+}
+
+function withSnapshot(state: Shared, { to, replica, since, copies }: ModeSwitchContext): Shared {
+  const { up, down } = state;
+  return { ...state, [to]: { since, copies, of: [replica], up, down } };
+}
+
+const mayTake = (content: Content, { replica, copies }: ChangeContext): number => {
+  const state = sharedOf(content);
+  return copies === undefined ? commonIn(state) : partOf(state, replica, copies);
+};
+
+export const shares: Kind = {
+  ...counter,
+  name: 'shares',
+  change: (seen, change, at) =>
+    takenBy(change) > Math.max(0, mayTake(seen, at)) ? null : counter.change(seen, change, at),
+  limited: (seen, change) => (takenBy(change) > (seen.data ?? 0) ? null : { why: 'share-limit' }),
+  join: (a, b) => {
+    const [ours, theirs] = [sharedOf(a), sharedOf(b)];
+    const versions = joined(ours.versions, theirs.versions);
+    const log = joined(ours.log, theirs.log);
+    const gifts = joinTransfers(ours.gifts, theirs.gifts);
+    const all = {
+      ...counterStateOf(counter.join!(a, b)),
+      ...(versions && { versions }),
+      ...(log && { log }),
+      ...(gifts && { gifts }),
+    };
+    return contentOf(all);
+  },
+  move: (content, moving) => contentOf(withSnapshot(sharedOf(content), moving)),
+};
+
+/** Transfers rights to each reachable replica with fewer. If all agree on the state, one round evens them out. */
+function levelled(content: Content, { replica, copies, heard }: ReachablePeers): Content | null {
+  const state = sharedOf(content);
+  const own = partOf(state, replica, copies);
+  const amounts = heard
+    .map((other) => {
+      const difference = own - Math.max(0, partOf(state, other, copies));
+      return [other, Math.floor(difference / (heard.length + 1))] as const;
+    })
+    .filter(([, amount]) => amount > 0);
+  if (amounts.length === 0) return null;
+  const gifts = give(state.gifts, state.versions?.since ?? 0, replica, amounts);
+  const after: Shared = { ...state, gifts };
+  return contentOf(after);
+}
+
+/** A bounded counter with transfers: unspent rights flow to reachable replicas that spend theirs. */
+export const rights: Kind = { ...shares, tend: levelled };

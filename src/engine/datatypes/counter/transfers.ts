@@ -1,0 +1,53 @@
+/**
+ * Transfers of spending rights between replicas (bounded counters, Balegas et al. 2015, section III). Only the
+ * giver records a transfer, so its rights shrink before the receiver's grow.
+ */
+import type { Micros, ReplicaId } from '../../model.ts';
+import { greater, sums } from '../record.ts';
+import type { Counts } from '../record.ts';
+
+export interface RightsTransfers {
+  /** Start time of the allocation these transfers belong to (0 for the first). Older transfers are void. */
+  readonly since: Micros;
+  /** Total transferred, by (giver, receiver) pair. */
+  readonly given: Counts;
+}
+
+/** Upper bound on a service's replicas, used to pack a pair into one number. */
+const PAIRS = 256;
+
+const givenSince = (transfers: RightsTransfers | undefined, since: Micros): Counts =>
+  transfers?.since === since ? transfers.given : [];
+
+/** Rights that a replica has received minus those it has given. */
+export const gainOf = (
+  transfers: RightsTransfers | undefined,
+  since: Micros,
+  replica: ReplicaId,
+): number =>
+  givenSince(transfers, since).reduce(
+    (sum, [pair, amount]) =>
+      sum +
+      (pair % PAIRS === replica ? amount : 0) -
+      (Math.floor(pair / PAIRS) === replica ? amount : 0),
+    0,
+  );
+
+/** Records transfers from `giver`. `amounts` is by receiver, in replica order. */
+export function give(
+  transfers: RightsTransfers | undefined,
+  since: Micros,
+  giver: ReplicaId,
+  amounts: Counts,
+): RightsTransfers {
+  const more = amounts.map(([taker, amount]) => [giver * PAIRS + taker, amount] as const);
+  return { since, given: sums(givenSince(transfers, since), more) };
+}
+
+export function joinTransfers(
+  a: RightsTransfers | undefined,
+  b: RightsTransfers | undefined,
+): RightsTransfers | undefined {
+  if (!a || !b || a.since !== b.since) return (a?.since ?? -1) > (b?.since ?? -1) ? a : b;
+  return { since: a.since, given: greater(a.given, b.given) };
+}

@@ -1,0 +1,225 @@
+/**
+ * Executes a flow's table. A key holds each payment that one customer asked for, and the stage that it is in.
+ * The key is named like the customer's account: the service that keeps it, a colon, a name.
+ */
+import { STEPS, ordinalOf, parentOperation } from '../../model.ts';
+import type { Change, Content, ChangeFields, Json, Key, OperationId } from '../../model.ts';
+import { bankOf, actionFieldsOf, sizeLimit, stepId } from '../record.ts';
+import type { Call, Kind } from '../record.ts';
+import type { FlowCall, FlowTable } from './table.ts';
+import { HASTY, ORDERS, SAGA, TERMINAL, TWO_PHASE, UPI } from './tables.ts';
+
+/** Replies carry it into the trace hash, so its fields keep their order. */
+export interface Payment<Stage extends string = string> {
+  readonly id: OperationId;
+  readonly to?: Key;
+  readonly amount: number;
+  readonly stage: Stage;
+  /** Positions of the calls of this stage that have succeeded. */
+  readonly done?: readonly number[];
+  /** Under `failover`: a call has timed out, so new ones begin at another replica. */
+  readonly late?: true;
+  /** A debit was declined: the payer has too little, whatever remains to be undone. */
+  readonly short?: true;
+}
+
+/** Each is kept, so that one that is asked for again is not made again. */
+const MOST = 1000;
+const BACKOFF = [1_000_000, 2_000_000, 4_000_000, 8_000_000];
+
+export const paymentsOf = <Stage extends string>({ is }: Content): readonly Payment<Stage>[] =>
+  (is as unknown as readonly Payment<Stage>[] | undefined) ?? [];
+
+const paymentIn = (content: Content, id: OperationId): Payment | undefined =>
+  paymentsOf(content).find((payment) => payment.id === id);
+
+/** Where a call of a payment from `payer` to `payee` goes. */
+export function calleeOf({ party, key: fixed, service }: FlowCall, payer: Key, payee = payer) {
+  const key = fixed ?? (party === 'payee' ? payee : payer);
+  return { service: service ?? bankOf(key), key };
+}
+
+const atRisk = ({ stages }: FlowTable, payments: readonly Payment[]): number =>
+  payments.reduce((sum, { stage, amount }) => sum + (stages[stage]!.atRisk ? amount : 0), 0);
+
+/** The stage that a payment enters in place of `next` if the limit on the amount at risk forbids that one. */
+function within(table: FlowTable, others: readonly Payment[], amount: number, next: string) {
+  if (!table.limit || !table.stages[next]!.atRisk) return next;
+  const { each = Infinity, total = Infinity, onExceeded } = table.limit;
+  return amount <= each && atRisk(table, others) + amount <= total ? next : onExceeded;
+}
+
+const contentOf = (table: FlowTable, payments: readonly Payment[]): Content => ({
+  data: Object.values(table.stages).some((stage) => stage.atRisk)
+    ? atRisk(table, payments)
+    : payments.length,
+  is: payments as unknown as Json,
+});
+
+/** Positions of the calls that a payment waits for. */
+function openSteps({ calls, stages }: FlowTable, { stage, done }: Payment): readonly number[] {
+  const steps = stages[stage]!.call?.map((call) => Object.keys(calls).indexOf(call)) ?? [];
+  return steps.filter((step) => !done?.includes(step));
+}
+
+function callOf({ calls, stages }: FlowTable, payment: Payment, payer: Key, step: number): Call {
+  const names = Object.keys(calls);
+  const call = calls[names[step]!]!;
+  const { timeout, backoff = BACKOFF } = stages[payment.stage]!;
+  const { act, of, amount = payment.amount } = call;
+  const fields = of === undefined ? { amount } : { of: stepId(payment.id, names.indexOf(of)) };
+  return {
+    id: stepId(payment.id, step),
+    ...calleeOf(call, payer, payment.to),
+    change: { kind: 'act', name: act, fields },
+    stage: payment.stage,
+    pauses: backoff,
+    ...(timeout !== undefined && { patience: timeout }),
+    ...(payment.late && { elsewhere: true }),
+  };
+}
+
+/** A payment after the result of one of its open calls. */
+function advanced(
+  table: FlowTable,
+  payment: Payment,
+  step: number,
+  result: ChangeFields,
+  others: readonly Payment[],
+) {
+  const { calls, stages } = table;
+  const { answer, why } = result;
+  const { onOk, onDeclined, onOverload = onDeclined, onTimeout } = stages[payment.stage]!;
+  if (answer === 'yes' && openSteps(table, payment).length > 1)
+    return { ...payment, done: [...(payment.done ?? []), step] };
+  const onNo = why === 'overload' ? onOverload : onDeclined;
+  const next = answer === 'yes' ? onOk : answer === 'no' ? onNo : onTimeout;
+  if (next === undefined) return payment;
+  const stage = within(table, others, payment.amount, next);
+  const { reply = 'returned' } = stages[stage]!;
+  const isDebit = Object.values(calls)[step]!.act.endsWith('take');
+  const isShort = answer === 'no' && why !== 'overload' && isDebit && reply === 'returned';
+  return {
+    ...payment,
+    stage,
+    ...(payment.done && { done: [] }),
+    ...(answer === 'silent' && table.failover && { late: true as const }),
+    ...(isShort && { short: true as const }),
+  };
+}
+
+function returned(table: FlowTable, seen: Content, result: ChangeFields): Content {
+  const payments = paymentsOf(seen);
+  const call = Number(result['of']);
+  const [payment, step] = [paymentIn(seen, parentOperation(call)), ordinalOf(call) % STEPS];
+  // A late result changes no payment. For transfers it is a new version, as in the traces of old runs.
+  if (!payment || !openSteps(table, payment).includes(step))
+    return table.request === 'pay-to' ? contentOf(table, payments) : seen;
+  const at = payments.indexOf(payment);
+  return contentOf(
+    table,
+    payments.with(at, advanced(table, payment, step, result, payments.toSpliced(at, 1))),
+  );
+}
+
+function change(table: FlowTable, seen: Content, asked: Change, id: OperationId): Content | null {
+  const { onCancel } = table;
+  const payments = paymentsOf(seen);
+  const result = actionFieldsOf(asked, 'returned');
+  if (result) return returned(table, seen, result);
+  const cancelled = actionFieldsOf(asked, 'call-off');
+  if (cancelled && onCancel !== undefined) {
+    // Remembered, so that the payment is not begun if it arrives later.
+    const mark = { id: Number(cancelled['of']), to: '', amount: 0, stage: onCancel, done: [] };
+    return paymentIn(seen, mark.id) ? seen : contentOf(table, [...payments, mark]);
+  }
+  const request =
+    table.request === 'pay-to' ? actionFieldsOf(asked, 'pay-to') : asked.kind === 'pay' && asked;
+  if (!request) return null;
+  if (paymentIn(seen, id)) return seen;
+  if (payments.length >= MOST) return null;
+  const amount = Number(request.amount);
+  const stage = within(table, payments, amount, table.start);
+  const payment =
+    'to' in request
+      ? { id, to: String(request['to']), amount, stage, done: [] }
+      : { id, amount, stage };
+  return contentOf(table, [...payments, payment]);
+}
+
+/** What only a flow has whose requests name a payee. */
+const transfers = ({ calls }: FlowTable): Partial<Kind> => ({
+  acts: [
+    {
+      name: 'pay-to',
+      fields: [
+        { name: 'to', is: 'key' },
+        { name: 'amount', is: 'count' },
+      ],
+    },
+  ],
+  needs: (content, payer, asked, id) => {
+    const request = actionFieldsOf(asked, 'pay-to');
+    if (!request || paymentIn(content, id)) return [];
+    // What undoes or commits a call goes where that call went.
+    return Object.values(calls).flatMap((call) =>
+      call.of === undefined ? calleeOf(call, payer, String(request['to'])).service : [],
+    );
+  },
+  show: (content) => ({
+    as: 'list',
+    items: paymentsOf(content).map(({ to, amount, stage }) => `${to} ${amount} ${stage}`),
+  }),
+});
+
+function flowKind(name: string, table: FlowTable): Kind {
+  const { stages, onCancel } = table;
+  return {
+    name,
+    flow: table,
+    ...(table.request === 'pay-to' ? transfers(table) : { only: ['pay'] }),
+    initial: () => contentOf(table, []),
+    change: (seen, asked, { id = 0 }) => change(table, seen, asked, id),
+    limited: () => sizeLimit(MOST),
+    told: (content, id, asked) => {
+      if (asked.kind === 'act' && asked.name !== 'pay-to') return 'ok';
+      const payment = paymentIn(content, id);
+      const reply = (payment && stages[payment.stage]!.reply) ?? null;
+      return payment?.short && reply === 'returned' ? 'insufficient' : reply;
+    },
+    callOff: (content, id) =>
+      onCancel === undefined || paymentIn(content, id)
+        ? null
+        : { kind: 'act', name: 'call-off', fields: { of: id } },
+    calls: (content, payer) =>
+      paymentsOf(content).flatMap((payment) =>
+        openSteps(table, payment).map((step) => callOf(table, payment, payer, step)),
+      ),
+  };
+}
+
+const switchKind = (name: string, table: FlowTable): Kind => ({
+  ...flowKind(name, table),
+  mistakes: { 'gives-back-on-silence': flowKind(name, HASTY) },
+});
+
+export const payments = switchKind('payments', UPI);
+export const saga = switchKind('saga', SAGA);
+export const twoPhase = flowKind('two-phase', TWO_PHASE);
+export const orders = flowKind('orders', ORDERS);
+
+export const terminal: Kind = {
+  ...flowKind('terminal', TERMINAL),
+  under: ({ limit: each }) =>
+    typeof each === 'number'
+      ? { change: flowKind('terminal', { ...TERMINAL, limit: { ...TERMINAL.limit, each } }).change }
+      : {},
+};
+
+/** Does nothing by itself: the scenario gives its table. */
+export const flow: Kind = {
+  name: 'flow',
+  initial: (data) => ({ data }),
+  change: () => null,
+  under: ({ flow: table }) => (table ? flowKind('flow', table) : {}),
+};

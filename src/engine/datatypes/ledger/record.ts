@@ -1,0 +1,153 @@
+/**
+ * A wallet stored as a grow-only set of payments (Shapiro et al. 2011, section 3.3.1). Replicas merge by union, so
+ * no payment is lost, but the balance can go negative, by as much as its limit allows.
+ */
+import type { Content, Json, OperationId, ReplicaId } from '../../model.ts';
+import { actionFieldsOf, sizeLimit, takenBy } from '../record.ts';
+import type { ChangeContext, Kind, Limited } from '../record.ts';
+
+export interface LedgerEntry {
+  readonly id: OperationId;
+  /** Change to the balance in rupees; negative for a payment. */
+  readonly amount: number;
+  /** The replica that approved the entry. */
+  readonly by: ReplicaId;
+  /** The entry that this one cancels, whichever of the two arrives first. */
+  readonly undoes?: OperationId;
+}
+
+export interface Ledger {
+  /** The initial balance from the scenario, equal on all replicas. */
+  readonly from: number;
+  /** Sorted by id. */
+  readonly entries: readonly LedgerEntry[];
+  /** If the balance is split into shares: a bounded counter of each replica's spending rights. */
+  readonly rights?: Content;
+}
+
+/** Maximum number of entries. Entries are never deleted, and further ones are refused. */
+const MOST = 1000;
+
+export const ledgerOf = ({ data, is }: Content): Ledger =>
+  (is as unknown as Ledger | undefined) ?? { from: data ?? 0, entries: [] };
+
+function balanceOf({ from, entries }: Ledger): number {
+  const undone = new Set<OperationId>();
+  for (const { undoes } of entries) if (undoes !== undefined) undone.add(undoes);
+  return entries.reduce((sum, { id, amount }) => (undone.has(id) ? sum : sum + amount), from);
+}
+
+const contentOf = (ledger: Ledger): Content => ({
+  data: balanceOf(ledger),
+  is: ledger as unknown as Json,
+});
+
+/** Merges entries, deduplicating a payment that two replicas approved under the same id. */
+const union = (a: readonly LedgerEntry[], b: readonly LedgerEntry[]): readonly LedgerEntry[] =>
+  [...a, ...b]
+    .sort((one, other) => one.id - other.id || one.by - other.by)
+    .filter(({ id }, place, all) => all[place - 1]?.id !== id);
+
+const has = (content: Content, id: OperationId | undefined): boolean =>
+  ledgerOf(content).entries.some((entry) => entry.id === id);
+
+const change: Kind['change'] = (seen, request, { id = 0, replica }) => {
+  const ledger = ledgerOf(seen);
+  const adding = (amount: number, more?: Pick<LedgerEntry, 'undoes'>): Content =>
+    contentOf({
+      ...ledger,
+      entries: union(ledger.entries, [{ id, amount, by: replica, ...more }]),
+    });
+  if (ledger.entries.some(({ undoes }) => undoes === id)) return null;
+  if (has(seen, id)) return seen;
+  // A compensation is never refused, even if the ledger is full.
+  const undo = actionFieldsOf(request, 'undo');
+  if (undo) return adding(0, { undoes: Number(undo['of']) });
+  if (ledger.entries.length >= MOST) return null;
+  if (request.kind === 'add') return adding(request.amount);
+  const taken =
+    request.kind === 'pay' ? request.amount : actionFieldsOf(request, 'take')?.['amount'];
+  return typeof taken === 'number' && taken <= balanceOf(ledger) ? adding(-taken) : null;
+};
+
+/** Builds the `limited` callback, which explains a refusal, for a ledger whose own limit is `bound`. */
+const limitedBy =
+  (bound: Limited | null): NonNullable<Kind['limited']> =>
+  (seen, request) => {
+    const ledger = ledgerOf(seen);
+    const taken = bound || request.kind === 'pay' ? takenBy(request) : 0;
+    if (taken > Math.max(0, balanceOf(ledger))) return null;
+    return ledger.entries.length >= MOST ? sizeLimit(MOST) : bound;
+  };
+
+function join(a: Content, b: Content): Content {
+  const ours = ledgerOf(a);
+  return contentOf({ ...ours, entries: union(ours.entries, ledgerOf(b).entries) });
+}
+
+/** Rupees paid out by this replica that at least one other replica has not confirmed. */
+function unconfirmed(seen: Content, { replica, others = [] }: ChangeContext): number {
+  const known = others.map(
+    (other) => new Set(other && ledgerOf(other).entries.map(({ id }) => id)),
+  );
+  return ledgerOf(seen)
+    .entries.filter(({ by, amount }) => by === replica && amount < 0)
+    .filter(({ id }) => known.some((ids) => !ids.has(id)))
+    .reduce((sum, { amount }) => sum - amount, 0);
+}
+
+/**
+ * Caps each replica's unconfirmed payments at `limit`, so the overdraft is at most `limit` per other paying
+ * replica. While one replica is unreachable, all others refuse once they reach the cap. A replicated log sees all
+ * payments and needs no cap.
+ */
+const within = (limit: number): Partial<Kind> => ({
+  needsOthers: true,
+  change: (seen, request, at) => {
+    const taken = takenBy(request);
+    if (taken === 0 || has(seen, at.id)) return change(seen, request, at);
+    const isBeyond = (at.others ?? []).length > 0 && unconfirmed(seen, at) + taken > limit;
+    return isBeyond || taken > balanceOf(ledgerOf(seen)) ? null : change(seen, request, at);
+  },
+  limited: limitedBy({ why: 'partition-limit' }),
+});
+
+const having = (content: Content | null, left: Content | null): Content | null =>
+  content && left && contentOf({ ...ledgerOf(content), rights: left });
+
+/** Each replica pays only from its own rights, so the balance never goes negative. */
+function sharedOut(rights: Kind): Partial<Kind> {
+  const rightsIn = (content: Content): Content => {
+    const ledger = ledgerOf(content);
+    return ledger.rights ?? rights.initial(ledger.from);
+  };
+  return {
+    change: (seen, request, at) =>
+      has(seen, at.id)
+        ? seen
+        : having(change(seen, request, at), rights.change(rightsIn(seen), request, at)),
+    limited: limitedBy({ why: 'share-limit' }),
+    join: (a, b) => having(join(a, b), rights.join!(rightsIn(a), rightsIn(b)))!,
+    move: (content, moving) => having(content, rights.move!(rightsIn(content), moving))!,
+    tend: (content, among) => having(content, rights.tend!(rightsIn(content), among)),
+  };
+}
+
+/** Creates the ledger type. `rights` is the bounded counter used when the balance is split into shares. */
+export const ledgerWith = (rights: Kind): Kind => ({
+  name: 'ledger',
+  only: ['pay', 'add'],
+  serves: ['take', 'undo'],
+  initial: (written) => contentOf({ from: written, entries: [] }),
+  change,
+  limited: limitedBy(null),
+  join,
+  missing: (content, request) =>
+    request.filter(({ id, outcome }) => outcome === 'ok' && !has(content, id)).length,
+  // Limits apply only if replicas merge instead of overwriting.
+  under: ({ join: joining, limit }) => {
+    if (joining !== 'merge' || limit === undefined) return {};
+    // Neither limit accounts for a flow's debits, so a limited ledger does not serve flows.
+    return { ...(limit === 'share' ? sharedOut(rights) : within(limit)), serves: [] };
+  },
+});

@@ -1,0 +1,247 @@
+/**
+ * The interface between a data type and the engine. Protocols treat a key's content as opaque and call its `Kind`
+ * to apply changes.
+ */
+import { CALLERS, STEPS, clientOf, operationId, ordinalOf } from '../model.ts';
+import type {
+  Change,
+  ClientId,
+  Content,
+  ChangeFields,
+  Key,
+  Micros,
+  OperationId,
+  Outcome,
+  ReplicaId,
+} from '../model.ts';
+import type { FlowTable } from './flow/table.ts';
+
+/** How the UI displays a value that is more than a number. */
+export type DisplayValue =
+  /** A list of user-supplied strings or numbers. */
+  | { readonly as: 'list'; readonly items: readonly string[] }
+  /** Conflicting versions (siblings), one per item. `all` is the union of their elements. */
+  | {
+      readonly as: 'versions';
+      readonly items: readonly string[];
+      readonly all: readonly string[];
+    }
+  /** A text, split into at least one line. */
+  | { readonly as: 'lines'; readonly items: readonly string[] };
+
+/** An action that a client's phone offers for a key, and its input fields. */
+export interface ActionSpec {
+  readonly name: string;
+  /** In the order in which the user fills them in. */
+  readonly fields: readonly ActField[];
+}
+
+export interface ActField {
+  readonly name: string;
+  /** `place` is a zero-based character index in the displayed text; `key` is another key of the same service. */
+  readonly is: 'text' | 'place' | 'count' | 'key';
+}
+
+/** The context in which a change is applied. */
+export interface ChangeContext {
+  /** The author, which has seen all its own earlier changes. Under a replicated log, each term is an author. */
+  readonly replica: ReplicaId;
+  /** Number of replicas. Absent under a replicated log, which acts for all of them. */
+  readonly copies?: number;
+  /** The operation id of the change. */
+  readonly id?: OperationId;
+  /** The requesting client and the content it last saw for this key, if known. */
+  readonly client?: ClientId;
+  readonly shown?: Content;
+  /** The replica's clock. Absent under a replicated log. */
+  readonly now?: Micros;
+  /** With `needsOthers`: each other replica's known content, or null. Absent under a replicated log. */
+  readonly others?: readonly (Content | null)[];
+}
+
+/** A replica, the number of replicas, and the peers it can currently reach. */
+export interface ReachablePeers {
+  readonly replica: ReplicaId;
+  readonly copies: number;
+  readonly heard: readonly ReplicaId[];
+}
+
+/** The scenario's options for a group of keys that affect their data type. */
+export interface KindOptions {
+  readonly join?: string;
+  readonly limit?: number | 'share';
+  readonly every?: Micros;
+  readonly flow?: FlowTable;
+}
+
+/** Describes a mode switch at one replica. */
+export interface ModeSwitchContext {
+  readonly replica: ReplicaId;
+  readonly copies: number;
+  /** Time of the switch. Equal on all replicas, so it identifies the switch. */
+  readonly since: Micros;
+  /** `log`: a replicated log orders all changes. `versions`: each replica answers independently. */
+  readonly to: 'log' | 'versions';
+}
+
+/** A change that a client requested, with its outcome and its start and end times. */
+export interface RequestedChange {
+  readonly id: OperationId;
+  readonly change: Change;
+  readonly outcome: Outcome | null;
+  readonly from: Micros;
+  readonly to: Micros;
+}
+
+/** A request to another service. The result comes back to the key as the action `returned`. */
+export interface Call {
+  /** Idempotency key: the same for every caller and retry. */
+  readonly id: OperationId;
+  readonly service: string;
+  readonly key: Key;
+  readonly change: Change;
+  /** The flow stage that makes the call. Timeout and backoff restart in the next stage. */
+  readonly stage: string;
+  /** Backoff between attempts; the last pause repeats. */
+  readonly pauses: readonly Micros[];
+  /** Do not try the nearest replica first, because it has not been answering. */
+  readonly elsewhere?: boolean;
+  /** Timeout after which the key is notified that the call went unanswered. */
+  readonly patience?: Micros;
+}
+
+/** The operation id of one step of a payment, as seen by the bank that performs it. */
+export const stepId = (payment: OperationId, step: number): OperationId =>
+  operationId(CALLERS + clientOf(payment), STEPS * ordinalOf(payment) + step);
+
+/** The service that holds the account at `address`. */
+export const bankOf = (address: Key): string => address.slice(0, address.indexOf(':'));
+
+/** `ok`, or the reason why a change was refused. */
+export type ChangeResult = 'ok' | 'insufficient' | 'returned' | 'overload' | 'partition-limit';
+
+/** A system limit that blocked a change. This counts as a failure, not as an answer about the data. */
+export type Limited =
+  | { readonly why: 'partition-limit' | 'share-limit' }
+  | { readonly why: 'size-limit'; readonly limit: number };
+
+export const sizeLimit = (limit: number): Limited => ({ why: 'size-limit', limit });
+
+/** The result of a call, as reported by the action `returned`. */
+export type Returned = 'yes' | 'no' | 'silent';
+
+export interface Kind {
+  readonly name: string;
+  /** Actions that clients may request; absent means pay and add. Append only: share links use the indices. */
+  readonly acts?: readonly ActionSpec[];
+  /** For a type without `acts` that records every change: the only requests allowed. Overwriting is not. */
+  readonly only?: readonly ('pay' | 'add')[];
+  /** Returns overrides for this type under the given options. */
+  readonly under?: (options: KindOptions) => Partial<Kind>;
+  /** For merging types: set if refusals depend on what other replicas have confirmed. */
+  readonly needsOthers?: true;
+  /** For merging types: a background change that each replica makes once a second; null for none. */
+  readonly tend?: (content: Content, among: ReachablePeers) => Content | null;
+  /** Changes wait for the action `batch`, which the log issues periodically. `first` is the oldest waiting. */
+  readonly batches?: {
+    readonly every: Micros;
+    readonly first: (content: Content) => OperationId | undefined;
+  };
+  /** For a type that calls other services: the flow table it executes. */
+  readonly flow?: FlowTable;
+  /** The actions that a flow may call. */
+  readonly serves?: readonly string[];
+  /** Builds a key's initial content from the number in the scenario. */
+  readonly initial: (written: number) => Content;
+  /** Applies a change and returns the new content, or null to refuse it. Must be deterministic. */
+  readonly change: (seen: Content, change: Change, at: ChangeContext) => Content | null;
+  /** Called after `change` returns null: the limit that was hit. Null or absent means an insufficient balance. */
+  readonly limited?: (seen: Content, change: Change) => Limited | null;
+  /**
+   * Merges concurrent contents; must be commutative, associative and idempotent. If absent, or not enabled by the
+   * scenario, the last write wins.
+   */
+  readonly join?: (a: Content, b: Content) => Content;
+  /**
+   * For merging types: converts a replica's content at a mode switch, even if never changed. If absent, changed
+   * content carries over as it is.
+   */
+  readonly move?: (content: Content, moving: ModeSwitchContext) => Content;
+  /** Variant that keeps concurrent versions as siblings until the next write. */
+  readonly siblings?: Siblings;
+  /** Variant in which the greater of two numbers wins. */
+  readonly greatest?: Siblings;
+  /** For merging types: a write is sent as an `add` of its value, which merges with the current content. */
+  readonly mergesWrites?: true;
+  /** Number of acknowledged changes provably missing from a replica whose initial content was `first`. */
+  readonly missing?: (
+    content: Content,
+    asked: readonly RequestedChange[],
+    first: Content,
+  ) => number;
+  /**
+   * For a type that records each change's result: that result, or null while undecided. Such changes may arrive
+   * twice, late or after their undo. These types require a replicated log.
+   */
+  readonly told?: (content: Content, id: OperationId, change: Change) => ChangeResult | null;
+  /** A change that prevents the unseen operation `id` from applying later; null if `id` is already known. */
+  readonly callOff?: (content: Content, id: OperationId) => Change | null;
+  /** The change to record instead when the service is overloaded; null if `change` is never declined. */
+  readonly decline?: (change: Change) => Change | null;
+  /** The services that a change needs in order to complete; empty if it is already in progress. */
+  readonly needs?: (
+    content: Content,
+    key: Key,
+    change: Change,
+    id: OperationId,
+  ) => readonly string[];
+  /** The calls to other services that this key's pending requests are waiting for. */
+  readonly calls?: (content: Content, key: Key) => readonly Call[];
+  /** Overrides for injected bugs, by bug name. */
+  readonly mistakes?: Readonly<Record<string, Partial<Kind>>>;
+  /** Formats the content for display. If absent, the content is shown as an amount in rupees. */
+  readonly show?: (content: Content) => DisplayValue;
+}
+
+/** Uniquely identifies a change: its replica and that replica's sequence number. */
+export type ChangeTag = readonly [replica: ReplicaId, count: number];
+
+/** A total order on tags, the same on every replica. */
+export const byTag = (a: ChangeTag, b: ChangeTag): number => a[0] - b[0] || a[1] - b[1];
+export const isTag = (a: ChangeTag, b: ChangeTag): boolean => a[0] === b[0] && a[1] === b[1];
+
+/** A sparse map from replica to count, sorted by replica. Ids can be large: a log uses its terms as ids. */
+export type Counts = readonly (readonly [replica: ReplicaId, count: number])[];
+
+export const countOf = (counts: Counts, replica: ReplicaId): number =>
+  counts.find(([one]) => one === replica)?.[1] ?? 0;
+
+export const sumOf = (counts: Counts): number => counts.reduce((sum, [, count]) => sum + count, 0);
+
+/** Combines two count maps per replica with `combine`. */
+export function combined(a: Counts, b: Counts, combine: (a: number, b: number) => number): Counts {
+  const counts = new Map(a);
+  for (const [replica, count] of b) counts.set(replica, combine(counts.get(replica) ?? 0, count));
+  return [...counts].sort(([one], [other]) => one - other);
+}
+
+/** Per-replica maximum; a replica's greater count is its newer one. */
+export const greater = (a: Counts, b: Counts): Counts =>
+  combined(a, b, (one, other) => Math.max(one, other));
+
+export const sums = (a: Counts, b: Counts): Counts => combined(a, b, (one, other) => one + other);
+
+/** The amount that a change subtracts: a payment, or a negative `add`. */
+export function takenBy(change: Change): number {
+  if (change.kind === 'act') return 0;
+  return change.kind === 'pay' ? change.amount : Math.max(0, -change.amount);
+}
+
+/** The fields of `change` if it is the action `name`, otherwise null. */
+export const actionFieldsOf = (change: Change, name: string): ChangeFields | null =>
+  change.kind === 'act' && change.name === name ? change.fields : null;
+
+/** Overrides for a data type under a `join` option other than `merge`. */
+export type Siblings = Partial<Kind> & Required<Pick<Kind, 'join'>>;
+
+export type KindOf = (key: Key) => Kind;

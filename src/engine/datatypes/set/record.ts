@@ -1,0 +1,57 @@
+/** The set data type: a shared list in which each item appears once, whoever added it. */
+import type { Content, Json } from '../../model.ts';
+import { actionFieldsOf, sizeLimit } from '../record.ts';
+import type { ChangeContext, Kind, ChangeTag } from '../record.ts';
+import { lacking } from './required-items.ts';
+import { siblings } from './siblings.ts';
+import { EMPTY, add, join, listed, nextTag, remove } from './state.ts';
+import type { OrSet } from './state.ts';
+
+/** Maximum number of items. */
+const MOST = 500;
+
+const stateOf = ({ is }: Content): OrSet => (is as unknown as OrSet | undefined) ?? EMPTY;
+const contentOf = (state: OrSet): Content => ({
+  data: state.items.length,
+  is: state as unknown as Json,
+});
+const ITEM = [{ name: 'item', is: 'text' }] as const;
+
+const changedBy =
+  (tagOf: (state: OrSet, at: ChangeContext) => ChangeTag): Kind['change'] =>
+  (seen, change, at) => {
+    const state = stateOf(seen);
+    const added = actionFieldsOf(change, 'add');
+    if (added) {
+      const next = add(state, String(added['item']), tagOf(state, at));
+      return next.items.length > MOST ? null : contentOf(next);
+    }
+    const removed = actionFieldsOf(change, 'remove');
+    if (!removed) return null;
+    // If the client has never read the set, the remove applies to the current state.
+    const shown = at.shown ? stateOf(at.shown) : state;
+    return contentOf(remove(state, String(removed['item']), shown));
+  };
+
+/** Injected bug: tags come from the clock, so two adds within one second share a tag. */
+const SECOND = 1_000_000;
+const byClock = (_: OrSet, { replica, now = 0 }: ChangeContext): ChangeTag => [
+  replica,
+  Math.floor(now / SECOND),
+];
+
+export const set: Kind = {
+  name: 'set',
+  acts: [
+    { name: 'add', fields: ITEM },
+    { name: 'remove', fields: ITEM },
+  ],
+  initial: () => contentOf(EMPTY),
+  change: changedBy((state, { replica }) => nextTag(state, replica)),
+  limited: () => sizeLimit(MOST),
+  join: (a, b) => contentOf(join(stateOf(a), stateOf(b))),
+  missing: (content, requests) => lacking(new Set(listed(stateOf(content))), requests),
+  siblings,
+  mistakes: { 'tags-by-clock': { change: changedBy(byClock) } },
+  show: (content) => ({ as: 'list', items: listed(stateOf(content)) }),
+};

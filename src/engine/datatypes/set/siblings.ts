@@ -1,0 +1,47 @@
+/**
+ * The set with sibling versions: concurrent versions are all kept until the next write (Dynamo §4.4). That write
+ * takes their union, as in Dynamo's shopping cart, so removed items can reappear.
+ */
+import type { Content, Json } from '../../model.ts';
+import { actionFieldsOf } from '../record.ts';
+import type { Siblings } from '../record.ts';
+import { lacking } from './required-items.ts';
+import { EMPTY, add, join, listed, nextTag, remove } from './state.ts';
+import type { OrSet } from './state.ts';
+
+/** The state is an OR-set of versions, each stored as the JSON of its sorted items. */
+const stateOf = ({ is }: Content): OrSet => (is as unknown as OrSet | undefined) ?? EMPTY;
+const versionsIn = (state: OrSet): readonly (readonly string[])[] =>
+  listed(state).map((version) => JSON.parse(version) as string[]);
+const together = (state: OrSet): Set<string> => new Set(versionsIn(state).flat());
+const contentOf = (state: OrSet): Content => ({
+  data: together(state).size,
+  is: state as unknown as Json,
+});
+
+export const siblings: Siblings = {
+  mistakes: {},
+  initial: () => contentOf(EMPTY),
+  change: (seen, change, { replica }) => {
+    const state = stateOf(seen);
+    const items = together(state);
+    const added = actionFieldsOf(change, 'add');
+    const removed = actionFieldsOf(change, 'remove');
+    if (added) items.add(String(added['item']));
+    else if (removed) items.delete(String(removed['item']));
+    else return null;
+    const replaced = listed(state).reduce((left, version) => remove(left, version, left), state);
+    const next = JSON.stringify([...items].sort((a, b) => (a < b ? -1 : 1)));
+    return contentOf(add(replaced, next, nextTag(state, replica)));
+  },
+  join: (a, b) => contentOf(join(stateOf(a), stateOf(b))),
+  missing: (content, requests) => lacking(together(stateOf(content)), requests),
+  show: (content) => {
+    const state = stateOf(content);
+    const versions = versionsIn(state);
+    const all = [...together(state)].sort((a, b) => (a < b ? -1 : 1));
+    return versions.length > 1
+      ? { as: 'versions', items: versions.map((items) => items.join(', ')), all }
+      : { as: 'list', items: versions.flat() };
+  },
+};

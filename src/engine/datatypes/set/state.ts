@@ -1,0 +1,61 @@
+/**
+ * An observed-remove set without tombstones (ORSWOT, Bieniusa et al. 2012). An add tags the item, and a remove
+ * deletes only the tags that its client saw, so a concurrent add wins. A version vector distinguishes removed tags
+ * from unseen ones.
+ */
+import type { ReplicaId } from '../../model.ts';
+import { byTag, countOf, greater, isTag } from '../record.ts';
+import type { Counts, ChangeTag } from '../record.ts';
+
+export interface OrSet {
+  /** Sorted by item; each item's tags are sorted with `byTag`. */
+  readonly items: readonly (readonly [item: string, tags: readonly ChangeTag[]])[];
+  /** Version vector: all of a replica's changes up to this count are included. */
+  readonly heard: Counts;
+}
+
+export const EMPTY: OrSet = { items: [], heard: [] };
+
+const hasHeard = ({ heard }: OrSet, [replica, count]: ChangeTag): boolean =>
+  count <= countOf(heard, replica);
+const tagsOf = ({ items }: OrSet, item: string): readonly ChangeTag[] =>
+  items.find(([name]) => name === item)?.[1] ?? [];
+
+const sorted = (items: ReadonlyMap<string, readonly ChangeTag[]>): OrSet['items'] =>
+  [...items].filter(([, tags]) => tags.length > 0).sort(([a], [b]) => (a < b ? -1 : 1));
+
+/** Adds `item`. The new tag replaces the item's older tags. */
+export function add(state: OrSet, item: string, tag: ChangeTag): OrSet {
+  const items = new Map(state.items).set(item, [tag]);
+  return { items: sorted(items), heard: greater(state.heard, [tag]) };
+}
+
+/** Removes the tags of `item` that appear in `shown`, the state that the client saw. */
+export function remove(state: OrSet, item: string, shown: OrSet): OrSet {
+  const gone = tagsOf(shown, item);
+  const left = tagsOf(state, item).filter((tag) => !gone.some((other) => isTag(tag, other)));
+  return { ...state, items: sorted(new Map(state.items).set(item, left)) };
+}
+
+/** Merges two sets. A tag on only one side is dropped if the other side has already seen it. */
+export function join(a: OrSet, b: OrSet): OrSet {
+  const names = new Set([...a.items, ...b.items].map(([name]) => name));
+  const items = new Map<string, readonly ChangeTag[]>();
+  for (const name of names) {
+    const [ours, theirs] = [tagsOf(a, name), tagsOf(b, name)];
+    const surviving = [
+      ...ours.filter((tag) => theirs.some((other) => isTag(tag, other)) || !hasHeard(b, tag)),
+      ...theirs.filter((tag) => !hasHeard(a, tag)),
+    ];
+    items.set(name, surviving.sort(byTag));
+  }
+  return { items: sorted(items), heard: greater(a.heard, b.heard) };
+}
+
+export const listed = ({ items }: OrSet): string[] => items.map(([name]) => name);
+
+/** The next unused tag for `replica`. */
+export const nextTag = ({ heard }: OrSet, replica: ReplicaId): ChangeTag => [
+  replica,
+  countOf(heard, replica) + 1,
+];

@@ -1,0 +1,118 @@
+/** The collaborative text data type. Each writer's position is unaffected by others' edits. */
+import type { Content, Json } from '../../model.ts';
+import { actionFieldsOf, sizeLimit } from '../record.ts';
+import type { RequestedChange, ChangeContext, Kind, ChangeTag } from '../record.ts';
+import { insert, join, known, lastOf, nextTag, places, remove, replayed, textOf } from './state.ts';
+import type { TextCharacters } from './state.ts';
+
+/**
+ * Maximum number of characters, including tombstones. Every change sends the whole text (33 KB when full) to every
+ * replica. At four times this limit, a keystroke took 8 ms instead of 1.3 ms, and a run that filled the text held
+ * 36 MB instead of 4 MB.
+ */
+const MOST = 500;
+
+/** Matches a character with its combining marks and joiners, by simple rules that all browsers agree on. */
+const GRAPHEME = /.(?:\p{M}|\u200d.?)*/gsu;
+
+const graphemesIn = (text: string): readonly string[] => text.match(GRAPHEME) ?? [];
+
+const lettersIn = ({ is }: Content): TextCharacters =>
+  (is as unknown as TextCharacters | undefined) ?? [];
+const contentOf = (letters: TextCharacters): Content => ({
+  data: letters.filter(({ gone }) => !gone).length,
+  is: letters as unknown as Json,
+});
+
+function written(
+  state: TextCharacters,
+  text: string,
+  after: ChangeTag | null,
+  at: ChangeContext,
+): Content | null {
+  const graphemes = graphemesIn(text);
+  if (state.length + graphemes.length > MOST) return null;
+  return contentOf(insert(state, graphemes, after, nextTag(state, at.replica), at.client));
+}
+
+/** Counts occurrences of `text` in tag order, in which each insert is contiguous. */
+const timesWritten = (letters: TextCharacters, text: string): number =>
+  letters
+    .map(({ sign }) => sign)
+    .join('')
+    .split(text).length - 1;
+
+/**
+ * Counts acknowledged characters that are missing; tombstones count as present. Takes the greater of a
+ * per-character and a per-insert count, since each can miss losses: "no" has the characters of a lost "on", and
+ * one insert can be a substring of another.
+ */
+export function missing(content: Content, requests: readonly RequestedChange[]): number {
+  const letters = lettersIn(content);
+  const [graphemes, texts] = [new Map<string, number>(), new Map<string, number>()];
+  const count = (all: Map<string, number>, one: string, more: number) =>
+    all.set(one, (all.get(one) ?? 0) + more);
+  for (const { change, outcome } of requests) {
+    const fields = actionFieldsOf(change, 'insert') ?? actionFieldsOf(change, 'write');
+    if (!fields || outcome !== 'ok') continue;
+    const written = String(fields['text']);
+    count(texts, written, 1);
+    for (const sign of graphemesIn(written)) count(graphemes, sign, 1);
+  }
+  for (const { sign } of letters) count(graphemes, sign, -1);
+  const lacking = [...graphemes.values()].reduce((sum, left) => sum + Math.max(0, left), 0);
+  const gone = [...texts].reduce((sum, [written, times]) => {
+    const left = Math.max(0, times - timesWritten(letters, written));
+    return sum + left * graphemesIn(written).length;
+  }, 0);
+  return Math.max(lacking, gone);
+}
+
+export const text: Kind = {
+  name: 'text',
+  acts: [
+    {
+      name: 'insert',
+      fields: [
+        { name: 'at', is: 'place' },
+        { name: 'text', is: 'text' },
+      ],
+    },
+    {
+      name: 'remove',
+      fields: [
+        { name: 'at', is: 'place' },
+        { name: 'count', is: 'count' },
+      ],
+    },
+    // Continues after the client's last character, or at the end if the client has not written yet.
+    { name: 'write', fields: [{ name: 'text', is: 'text' }] },
+  ],
+  initial: () => contentOf([]),
+  change: (content, change, at) => {
+    const state = lettersIn(content);
+    // Positions refer to the text that the client saw. Under last-writer-wins, parts of it may be gone.
+    const there = () => (at.shown ? known(state, places(lettersIn(at.shown))) : places(state));
+    const inserted = actionFieldsOf(change, 'insert');
+    if (inserted) {
+      const after = there().slice(0, Number(inserted['at'])).at(-1) ?? null;
+      return written(state, String(inserted['text']), after, at);
+    }
+    const removed = actionFieldsOf(change, 'remove');
+    if (removed) {
+      const from = Number(removed['at']);
+      return contentOf(remove(state, there().slice(from, from + Number(removed['count']))));
+    }
+    const next = actionFieldsOf(change, 'write');
+    if (!next) return null;
+    const own = at.client === undefined ? null : lastOf(state, at.client);
+    return written(state, String(next['text']), own ?? there().at(-1) ?? null, at);
+  },
+  limited: () => sizeLimit(MOST),
+  join: (a, b) => contentOf(join(lettersIn(a), lettersIn(b))),
+  missing,
+  mistakes: {
+    'replays-positions': { join: (a, b) => contentOf(replayed(lettersIn(a), lettersIn(b))) },
+  },
+  show: (content) => ({ as: 'lines', items: textOf(lettersIn(content)).split('\n') }),
+};

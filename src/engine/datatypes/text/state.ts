@@ -1,0 +1,166 @@
+/**
+ * A text CRDT after Fugue (Weidner and Kleppmann 2023, section 4.1). Characters form a tree: a new one becomes the
+ * right child of its predecessor or, if that has one, the left child of its successor. Concurrently typed runs
+ * therefore never interleave. Removed characters stay as tombstones.
+ */
+import type { ClientId, ReplicaId } from '../../model.ts';
+import { byTag, isTag } from '../record.ts';
+import type { ChangeTag } from '../record.ts';
+
+export interface TextCharacter {
+  readonly tag: ChangeTag;
+  /** One user-perceived character (grapheme). */
+  readonly sign: string;
+  /** Null is the root, the start of the text, which has only right children. */
+  readonly parent: ChangeTag | null;
+  readonly side: 'left' | 'right';
+  readonly gone?: true;
+  /** The client that wrote this character. */
+  readonly by?: ClientId;
+}
+
+/** Sorted with `byTag`. */
+export type TextCharacters = readonly TextCharacter[];
+
+/** Index of the character with `tag`, or -1 (binary search). */
+function indexOf(letters: TextCharacters, tag: ChangeTag): number {
+  let [from, to] = [0, letters.length];
+  while (from < to) {
+    const middle = (from + to) >> 1;
+    if (byTag(letters[middle]!.tag, tag) < 0) from = middle + 1;
+    else to = middle;
+  }
+  const found = letters[from];
+  return found && isTag(found.tag, tag) ? from : -1;
+}
+
+/** All characters in reading order, including tombstones. Iterative, as the tree is as deep as a line is long. */
+function read(letters: TextCharacters): TextCharacter[] {
+  type Children = Record<TextCharacter['side'], number[]>;
+  const children = letters.map((): Children | undefined => undefined);
+  const first: number[] = [];
+  // `letters` is sorted by tag, so each list of children is too.
+  for (const [at, { parent, side }] of letters.entries()) {
+    if (parent === null) first.push(at);
+    else (children[indexOf(letters, parent)] ??= { left: [], right: [] })[side].push(at);
+  }
+  const text: TextCharacter[] = [];
+  const ahead: { at: number; open: boolean }[] = [];
+  const put = (list: readonly number[] = []): void => {
+    for (const at of list.toReversed()) ahead.push({ at, open: true });
+  };
+  put(first);
+  for (let next = ahead.pop(); next !== undefined; next = ahead.pop()) {
+    const { at, open } = next;
+    if (open) {
+      put(children[at]?.right);
+      ahead.push({ at, open: false });
+      put(children[at]?.left);
+    } else text.push(letters[at]!);
+  }
+  return text;
+}
+
+const seen = (letters: TextCharacters): TextCharacter[] =>
+  read(letters).filter(({ gone }) => !gone);
+
+/** The tags of the visible characters, in reading order. */
+export const places = (letters: TextCharacters): readonly ChangeTag[] =>
+  seen(letters).map(({ tag }) => tag);
+
+/** Filters `tags` to those present in `letters`. */
+export const known = (letters: TextCharacters, tags: readonly ChangeTag[]): readonly ChangeTag[] =>
+  tags.filter((tag) => indexOf(letters, tag) >= 0);
+
+/** The tag of the visible character before position `at`; null at the start of the text. */
+export const before = (letters: TextCharacters, at: number): ChangeTag | null =>
+  places(letters).slice(0, at).at(-1) ?? null;
+
+/** The tag of the last character that `client` wrote, or null. */
+export const lastOf = (letters: TextCharacters, client: ClientId): ChangeTag | null =>
+  letters
+    .filter(({ by }) => by === client)
+    .reduce<ChangeTag | null>((last, { tag }) => (last && last[1] > tag[1] ? last : tag), null);
+
+/** A new tag whose count exceeds all known counts (a Lamport clock). */
+export const nextTag = (letters: TextCharacters, replica: ReplicaId): ChangeTag => [
+  replica,
+  1 + letters.reduce((most, { tag: [, count] }) => Math.max(most, count), 0),
+];
+
+const sorted = (letters: TextCharacter[]): TextCharacter[] =>
+  letters.sort((a, b) => byTag(a.tag, b.tag));
+
+/** The parent and side for a character inserted after `after`. */
+function placeAfter(
+  letters: TextCharacters,
+  after: ChangeTag | null,
+): Pick<TextCharacter, 'parent' | 'side'> {
+  const isTaken = letters.some(
+    ({ parent, side }) =>
+      side === 'right' && (parent && after ? isTag(parent, after) : parent === after),
+  );
+  if (!isTaken) return { parent: after, side: 'right' };
+  const all = read(letters);
+  const place = after === null ? -1 : all.findIndex((letter) => isTag(letter.tag, after));
+  // `after` has a right child, so it has a successor.
+  return { parent: all[place + 1]!.tag, side: 'left' };
+}
+
+/** Inserts characters after `after` with consecutive tags, each as the right child of the previous one. */
+export function insert(
+  letters: TextCharacters,
+  graphemes: readonly string[],
+  after: ChangeTag | null,
+  [replica, count]: ChangeTag,
+  by?: ClientId,
+): TextCharacters {
+  const first = placeAfter(letters, after);
+  const written = graphemes.map((sign, i): TextCharacter => {
+    const tag = [replica, count + i] as const;
+    const place = i === 0 ? first : { parent: [replica, count + i - 1] as const, side: 'right' };
+    return { tag, sign, ...(by !== undefined && { by }), ...place } as TextCharacter;
+  });
+  return sorted([...letters, ...written]);
+}
+
+export function remove(letters: TextCharacters, tags: readonly ChangeTag[]): TextCharacters {
+  const gone = new Set(tags.map((tag) => indexOf(letters, tag)));
+  return letters.map((letter, at) => (gone.has(at) ? { ...letter, gone: true } : letter));
+}
+
+/** Merges two texts: the union of their characters, with removals from either side applied. */
+export function join(a: TextCharacters, b: TextCharacters): TextCharacters {
+  const joined: TextCharacter[] = [];
+  let [i, j] = [0, 0];
+  while (i < a.length || j < b.length) {
+    const [ours, theirs] = [a[i], b[j]];
+    const order = !ours ? 1 : !theirs ? -1 : byTag(ours.tag, theirs.tag);
+    if (order <= 0) i += 1;
+    if (order >= 0) j += 1;
+    joined.push(order === 0 && theirs!.gone ? theirs! : order > 0 ? theirs! : ours!);
+  }
+  return joined;
+}
+
+/**
+ * An incorrect merge, for bug injection: inserts the characters that `a` lacks at their index in `b`, so the
+ * result depends on the merge order.
+ */
+export function replayed(a: TextCharacters, b: TextCharacters): TextCharacters {
+  const text = read(a);
+  for (const [at, letter] of read(b).entries()) {
+    const here = text.findIndex(({ tag }) => isTag(tag, letter.tag));
+    if (here < 0) text.splice(at, 0, letter);
+    else if (letter.gone) text[here] = letter;
+  }
+  const chain = text.map((letter, at): TextCharacter => {
+    return { ...letter, parent: text[at - 1]?.tag ?? null, side: 'right' };
+  });
+  return sorted(chain);
+}
+
+export const textOf = (letters: TextCharacters): string =>
+  seen(letters)
+    .map(({ sign }) => sign)
+    .join('');

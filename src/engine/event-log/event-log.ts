@@ -1,0 +1,287 @@
+/**
+ * The event log. Repeated events fold into one line with a count and only the newest lines are kept, so its cost
+ * does not grow with the run. As an observer it is cloned and replayed with the simulation, so seeking restores
+ * the log exactly.
+ */
+import type { OperationRecord } from '../history/history.ts';
+import type { History } from '../history/recorder.ts';
+import type { Flight, Observer, Slot, InterceptAction } from '../kernel/ports.ts';
+import type { Micros, OperationId } from '../model.ts';
+import { logPolicyOf } from './happenings.ts';
+import type { LogEvent, Happening, LogPolicy } from './happenings.ts';
+import type { Measurer } from '../measure/measurer.ts';
+import type { World } from '../measure/world.ts';
+
+/** Maximum number of lines in the log. */
+export const EVENT_LOG_LINES = 600;
+/** A repeat folds into its line only if it comes within this time of the previous occurrence. */
+const FOLD_WITHIN: Micros = 3_000_000;
+/** Number of recent lines, per service, that are searched for one to fold into. */
+const FOLD_REACH = 16;
+
+/** Upper bound on the number of event kinds, used to pack a slot and a kind into one number. */
+const KINDS = 256;
+const NOWHERE = -1;
+const NOTHING: readonly never[] = [];
+
+/**
+ * A log line that may still grow. Updated in place, since under load that happens at nearly every event; the
+ * immutable line is built on read.
+ */
+interface Entry {
+  /** Copy-on-write token of the log that owns this entry. Any other log must copy it before writing. */
+  readonly pen: object;
+  readonly serial: number;
+  readonly first: Micros;
+  readonly slot: Slot;
+  last: Micros;
+  count: number;
+  readonly telling: LogPolicy;
+  /** For each operation named, its id if the user issued it, else 0. Empty if the user issued none. */
+  readonly hands: readonly OperationId[];
+  /** The latest occurrence, and the history's event count at that time. */
+  happening: Happening;
+  events: number;
+  /** The operation's record, for `invoked` and `answered` events. */
+  record: OperationRecord | undefined;
+  all: readonly number[];
+  line: LogEvent | null;
+}
+
+/** A separate function because a closure in `manualIdsIn` would allocate a context on every call. */
+const manualIdsAmong = (names: readonly OperationId[], history: History): readonly OperationId[] =>
+  names.map((id) => (history.isManual(id) ? id : 0));
+
+interface Attached {
+  readonly history: History;
+  readonly measurer: Measurer | undefined;
+}
+
+export class EventLog implements Observer {
+  private readonly world: World;
+  private attached: Attached | null = null;
+  private entries: Entry[] = [];
+  /** Each entry's kind and slot packed into one number, for a fast scan on every event. */
+  private topics: number[] = [];
+  private begun = 0;
+  /** Ownership token for copy-on-write entries. Replaced on every clone. */
+  private pen = {};
+  /** Numbers of violations and lost writes already logged. */
+  private violations = 0;
+  private lostWrites = 0;
+  private reunitedAt: Micros | null = null;
+  /** Id of the message that the user last dropped. It is logged as an intervention, not as a loss. */
+  private dropped = -1;
+
+  constructor(world: World) {
+    this.world = world;
+  }
+
+  /** Connects the log to its simulation's history and metrics. Call at the start and on every clone. */
+  attach(history: History, measurer: Measurer | undefined): void {
+    this.attached = { history, measurer };
+    history.listen((event, record) => this.onEvent(event.time, event.type === 'invoke', record));
+  }
+
+  clone(): EventLog {
+    const copy = new EventLog(this.world);
+    this.pen = {};
+    // Copy only the lines that can still be read.
+    copy.entries = this.entries.slice(-EVENT_LOG_LINES);
+    copy.topics = this.topics.slice(-EVENT_LOG_LINES);
+    copy.begun = this.begun;
+    copy.violations = this.violations;
+    copy.lostWrites = this.lostWrites;
+    copy.reunitedAt = this.reunitedAt;
+    return copy;
+  }
+
+  /** The newest lines, oldest first. */
+  get lines(): readonly LogEvent[] {
+    return this.entries.slice(-EVENT_LOG_LINES).map((entry) => (entry.line ??= this.lineOf(entry)));
+  }
+
+  noted(now: Micros, slot: Slot, note: { readonly kind: string }): void {
+    // The kernel treats notes as opaque, but all of them come from protocols.
+    this.add(now, slot, note as Happening);
+  }
+
+  resent(packet: Flight): void {
+    this.died(packet);
+  }
+
+  touched(now: Micros, action: InterceptAction, { id, messageClass, from, serves }: Flight): void {
+    this.add(now, from < 0 ? NOWHERE : from, {
+      kind: 'touched',
+      deed: action,
+      messageClass,
+      serves,
+    });
+    if (action === 'drop') this.dropped = id;
+  }
+
+  died({ id, death, messageClass, from, to, serves }: Flight): void {
+    if (!death || id === this.dropped) return;
+    const { why, fibre, at } = death;
+    // Background messages such as heartbeats share one line for all replicas.
+    const slot = serves === 0 ? NOWHERE : from >= 0 ? from : to;
+    this.add(at, slot, { kind: 'died', why, fibre, messageClass, from, to, serves });
+    this.report(at);
+  }
+
+  crashed(now: Micros, slot: Slot, lost: readonly unknown[]): void {
+    this.add(now, slot, { kind: 'crashed', lost: lost.length });
+    this.report(now);
+  }
+
+  restarted(now: Micros, slot: Slot): void {
+    this.add(now, slot, { kind: 'restarted' });
+    this.report(now);
+  }
+
+  cutChanged(now: Micros, fibre: number, cut: boolean): void {
+    this.add(now, NOWHERE, { kind: cut ? 'cut' : 'healed', fibre });
+    this.report(now);
+  }
+
+  switched(now: Micros, service: number, _protocol: unknown, mode: string): void {
+    this.add(now, NOWHERE, { kind: 'switched', service, mode });
+    this.report(now);
+  }
+
+  stepped(now: Micros): void {
+    this.report(now);
+  }
+
+  private onEvent(now: Micros, begins: boolean, record: OperationRecord): void {
+    const { id, client } = record;
+    const slot = this.world.clientSlots[client] ?? NOWHERE;
+    this.add(now, slot, { kind: begins ? 'invoked' : 'answered', id }, record);
+    this.report(now);
+  }
+
+  /** Logs the violations, lost writes and convergence detected since the last call. */
+  private report(now: Micros): void {
+    const measurer = this.attached?.measurer;
+    if (!measurer) return;
+    const { foundViolations, foundLostWrites, reunitedAt } = measurer;
+    const isUpToDate =
+      this.violations === foundViolations.length && this.lostWrites === foundLostWrites.length;
+    if (!isUpToDate || reunitedAt !== this.reunitedAt) this.catchUp(now, measurer);
+  }
+
+  private catchUp(now: Micros, { foundViolations, foundLostWrites, reunitedAt }: Measurer): void {
+    while (this.violations < foundViolations.length) {
+      const violation = foundViolations.at(this.violations++)!;
+      const client = this.attached?.history.operation(violation.blame)?.client ?? -1;
+      const slot = this.world.clientSlots[client] ?? NOWHERE;
+      this.add(now, slot, { kind: 'contradiction', violation });
+    }
+    while (this.lostWrites < foundLostWrites.length) {
+      this.add(now, NOWHERE, { kind: 'write-lost', write: foundLostWrites.at(this.lostWrites++)! });
+    }
+    if (reunitedAt !== this.reunitedAt) {
+      if (reunitedAt !== null) this.add(now, NOWHERE, { kind: 'reunited' });
+      this.reunitedAt = reunitedAt;
+    }
+  }
+
+  /** Logs an event. `record` is the operation that it concerns, if the caller has it. */
+  private add(now: Micros, actor: Slot, happening: Happening, record?: OperationRecord): void {
+    const policy = logPolicyOf(happening);
+    const { chorus, lists } = policy;
+    const slot = chorus ? NOWHERE : actor;
+    const listed = chorus ? [actor] : (lists?.(happening) ?? NOTHING);
+    const manualIds = record?.byHand === false ? NOTHING : this.manualIdsIn(policy, happening);
+    const events = this.attached?.history.events ?? 0;
+    const topic = slot * KINDS + policy.number;
+    const entry = this.repeated(now, topic, policy, happening, manualIds, record);
+    if (entry) {
+      entry.last = now;
+      entry.count++;
+      entry.happening = happening;
+      entry.events = events;
+      entry.record = record;
+      entry.line = null;
+      if (listed.length === 0) return;
+      for (const one of listed) if (!entry.all.includes(one)) entry.all = [...entry.all, one];
+      return;
+    }
+    const { pen } = this;
+    const serial = this.begun++;
+    this.topics.push(topic);
+    this.entries.push({
+      pen,
+      serial,
+      first: now,
+      slot,
+      last: now,
+      count: 1,
+      telling: policy,
+      hands: manualIds,
+      happening,
+      events,
+      record,
+      all: listed,
+      line: null,
+    });
+    // Trim in batches, so that most additions copy nothing.
+    if (this.entries.length > 2 * EVENT_LOG_LINES) {
+      this.entries = this.entries.slice(-EVENT_LOG_LINES);
+      this.topics = this.topics.slice(-EVENT_LOG_LINES);
+    }
+  }
+
+  private manualIdsIn(policy: LogPolicy, happening: Happening): readonly OperationId[] {
+    const history = this.attached?.history;
+    if (!history?.hasManualOperations || !policy.names) return NOTHING;
+    const names = policy.names(happening);
+    for (let i = 0; i < names.length; i++)
+      if (history.isManual(names[i]!)) return manualIdsAmong(names, history);
+    return NOTHING;
+  }
+
+  /** Returns the writable entry that this event folds into, or null if it needs a new line. */
+  private repeated(
+    now: Micros,
+    topic: number,
+    policy: LogPolicy,
+    happening: Happening,
+    manualIds: readonly OperationId[],
+    record: OperationRecord | undefined,
+  ): Entry | null {
+    const { entries, topics } = this;
+    const oldest = Math.max(0, topics.length - FOLD_REACH * this.world.services.length);
+    for (let i = topics.length - 1; i >= oldest; i--) {
+      if (topics[i] !== topic) continue;
+      const entry = entries[i]!;
+      if (policy.atOnce && entry.last !== now) continue;
+      if (manualIds !== entry.hands && String(manualIds) !== String(entry.hands)) continue;
+      if (policy.joins?.(entry.happening, happening, entry.record, record) === false) continue;
+      if (now - entry.last > FOLD_WITHIN || !this.mayFold(happening)) return null;
+      return entry.pen === this.pen ? entry : (entries[i] = { ...entry, pen: this.pen });
+    }
+    return null;
+  }
+
+  /** False if an event needs its own line anyway: a new quorum round or a commit, absent generated traffic. */
+  private mayFold(happening: Happening): boolean {
+    const { kind } = happening;
+    if (kind === 'gathering') return happening.have > 1 || this.hasGeneratedTraffic;
+    return kind !== 'committed' || this.hasGeneratedTraffic;
+  }
+
+  /** True if the latest operation came from generated traffic instead of the user. */
+  private get hasGeneratedTraffic(): boolean {
+    const history = this.attached?.history;
+    return history?.at(history.length - 1)?.byHand === false;
+  }
+
+  private lineOf(entry: Entry): LogEvent {
+    const { serial, first, last, count, slot, all, telling: policy, happening, events } = entry;
+    const operations = [...new Set(policy.names?.(happening))].flatMap(
+      (id) => this.attached?.history.operationAt(id, events) ?? [],
+    );
+    return { serial, first, last, count, slot, happening, all, operations };
+  }
+}

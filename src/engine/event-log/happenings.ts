@@ -1,0 +1,213 @@
+/**
+ * The events that the log can hold: protocol notes, kernel events, and checker and metric reports. They carry
+ * kinds and parameters, not text. The union is closed, so a kind without a translation does not compile.
+ */
+import type { OperationRecord } from '../history/history.ts';
+import type { LossReason, Endpoint, Slot, InterceptAction } from '../kernel/ports.ts';
+import type { FoundViolation, LostWrite } from '../measure/measures.ts';
+import { parentOperation } from '../model.ts';
+import type { MessageClass, Micros, OperationId, ReplicaId, VersionId } from '../model.ts';
+import type { DynamoNote } from '../protocol/dynamo/notes.ts';
+import type { CallNote, RaftNote } from '../protocol/raft/messages.ts';
+
+export type KernelFact =
+  | { readonly kind: 'cut'; readonly fibre: number }
+  | { readonly kind: 'healed'; readonly fibre: number }
+  /** A service switched to another mode. */
+  | { readonly kind: 'switched'; readonly service: number; readonly mode: string }
+  | {
+      readonly kind: 'died';
+      readonly why: LossReason;
+      /** The link on which the message was lost; -1 if it was lost at an endpoint. */
+      readonly fibre: number;
+      readonly messageClass: MessageClass;
+      readonly from: Endpoint;
+      readonly to: Endpoint;
+      /** The operation that the message served; 0 for background traffic. */
+      readonly serves: OperationId;
+    }
+  /** The user intervened on a single message. */
+  | {
+      readonly kind: 'touched';
+      readonly deed: InterceptAction;
+      readonly messageClass: MessageClass;
+      readonly serves: OperationId;
+    }
+  | { readonly kind: 'crashed'; readonly lost: number }
+  | { readonly kind: 'restarted' }
+  | { readonly kind: 'invoked'; readonly id: OperationId }
+  | { readonly kind: 'answered'; readonly id: OperationId };
+
+/** Global findings about the run, which no single replica could know. */
+export type RunFinding =
+  | { readonly kind: 'contradiction'; readonly violation: FoundViolation }
+  | { readonly kind: 'write-lost'; readonly write: LostWrite }
+  | { readonly kind: 'reunited' };
+
+export type Happening = RaftNote | CallNote | DynamoNote | KernelFact | RunFinding;
+
+/** All non-protocol event kinds, for the test that each has a translation. */
+export const OTHER_HAPPENINGS = [
+  'cut',
+  'healed',
+  'switched',
+  'died',
+  'touched',
+  'crashed',
+  'restarted',
+  'invoked',
+  'answered',
+  'contradiction',
+  'write-lost',
+  'reunited',
+] as const satisfies readonly (KernelFact | RunFinding)['kind'][];
+
+/** One immutable line of the event log: an event and its folded repeats. */
+export interface LogEvent {
+  /** Line number since the start of the run. */
+  readonly serial: number;
+  readonly first: Micros;
+  readonly last: Micros;
+  /** Number of occurrences from `first` to `last`. */
+  readonly count: number;
+  /** The replica where the event happened; -1 for none, or for several (listed in `all`). */
+  readonly slot: Slot;
+  /** The latest occurrence. */
+  readonly happening: Happening;
+  /** The values in which the repeats differ: links, replicas of the service, or the acting replicas' slots. */
+  readonly all: readonly number[];
+  /** The operations that the line mentions, in their state at the time. */
+  readonly operations: readonly OperationRecord[];
+}
+
+/** The operation's record for `invoked` and `answered` events, otherwise undefined. */
+type OwnRecord = OperationRecord | undefined;
+
+/** How the log folds and describes one kind of event. */
+export interface LogPolicy<H = Happening> {
+  /**
+   * Whether a repeat at the same replica folds into the previous line; absent means always. The user's operations
+   * never fold with those of generated traffic.
+   */
+  readonly joins?: (before: H, now: H, was: OwnRecord, is: OwnRecord) => boolean;
+  /** The operations that the line mentions. Id 0 (the initial version) mentions none. */
+  readonly names?: (happening: H) => readonly OperationId[];
+  /** The values to collect in the line's `all` list across repeats. */
+  readonly lists?: (happening: H) => readonly number[];
+  /** Fold the same event at different replicas into one line. */
+  readonly chorus?: true;
+  /** Fold only events that happen at the same instant. */
+  readonly atOnce?: true;
+}
+
+/** Calls, checks and call results are logged under their parent operation. */
+const id = (happening: { readonly id: OperationId }) => [parentOperation(happening.id)];
+const operation = (happening: { readonly operation: OperationId }) => [happening.operation];
+const version = (happening: { readonly version: VersionId }) => [happening.version];
+const fibre = (happening: { readonly fibre: number }) =>
+  happening.fibre < 0 ? [] : [happening.fibre];
+const replica = (happening: { readonly replica: ReplicaId }) => [happening.replica];
+const owner = (happening: { readonly owner: ReplicaId }) => [happening.owner];
+
+type Why = { readonly why: string };
+const why = (a: Why, b: Why): boolean => a.why === b.why;
+type Term = { readonly term: number };
+const term = (a: Term, b: Term): boolean => a.term === b.term;
+type To = { readonly to: number };
+const to = (a: To, b: To): boolean => a.to === b.to;
+type Phase = { readonly phase: string };
+const phase = (a: Phase, b: Phase): boolean => a.phase === b.phase;
+type Peer = { readonly peer: ReplicaId };
+const peer = (a: Peer, b: Peer): boolean => a.peer === b.peer;
+
+type Call = { readonly callee: string; readonly act: string };
+const call = (a: Call, b: Call): boolean => a.callee === b.callee && a.act === b.act;
+
+/** True if two operations have the same type, outcome and reason. */
+function alike(_a: unknown, _b: unknown, was: OwnRecord, is: OwnRecord): boolean {
+  return was?.op.f === is?.op.f && was?.outcome === is?.outcome && was?.why === is?.why;
+}
+
+const LOG_POLICIES: {
+  readonly [K in Happening['kind']]: LogPolicy<Extract<Happening, { kind: K }>>;
+} = {
+  'became-pre-candidate': { chorus: true },
+  'became-candidate': { joins: term },
+  'became-leader': { joins: term },
+  'stepped-down': { joins: (a, b) => term(a, b) && why(a, b) },
+  'lost-leader': { joins: (a, b) => a.leader === b.leader && term(a, b), chorus: true },
+  'granted-vote': { joins: (a, b) => term(a, b) && to(a, b), chorus: true },
+  'refused-vote': { joins: (a, b) => term(a, b) && why(a, b) && to(a, b), chorus: true },
+  // Entries that a replica adds to the log after a mode switch have negative ids.
+  appended: { joins: (a, b) => a.id < 0 === b.id < 0, names: id },
+  'changed-members': { joins: (a, b) => a.index === b.index },
+  committed: {},
+  'refused-entries': { joins: why },
+  truncated: { joins: (a, b) => a.from === b.from && to(a, b) },
+  compacted: {},
+  'sent-snapshot': { joins: to },
+  'installed-snapshot': {},
+  'read-index': { names: id },
+  'leased-read': { names: id },
+  'follower-read': { names: id },
+  'local-read': { names: id },
+  forwarded: { joins: to, names: id },
+  gathering: {},
+  refused: { joins: why, names: id },
+  'duplicate-answered': { names: id },
+  called: { joins: (a, b) => call(a, b) && a.again === b.again, names: id },
+  'call-returned': { joins: (a, b) => call(a, b) && a.answer === b.answer, names: id },
+  breaker: { joins: () => false },
+  coordinated: { joins: phase, names: operation },
+  unavailable: { joins: phase, names: operation },
+  acknowledged: { names: operation },
+  'timed-out': { joins: phase, names: operation },
+  'hint-stored': { names: version, lists: owner },
+  'hint-handed-off': { joins: (a, b) => a.owner === b.owner },
+  'no-hint': { names: version, lists: owner },
+  'read-repaired': { names: version, lists: ({ replicas }) => replicas },
+  superseded: { names: ({ kept, dropped }) => [kept, dropped], chorus: true },
+  'anti-entropy-round': { chorus: true },
+  'anti-entropy-found-difference': { joins: peer },
+  suspected: { lists: replica },
+  'alive-again': { lists: replica },
+  cut: { lists: fibre, atOnce: true },
+  healed: { lists: fibre, atOnce: true },
+  switched: { joins: (a, b) => a.service === b.service && a.mode === b.mode, atOnce: true },
+  died: {
+    joins: (a, b) => why(a, b) && a.messageClass === b.messageClass,
+    names: ({ serves }) => [serves],
+    lists: fibre,
+  },
+  touched: { joins: () => false, names: ({ serves }) => [serves] },
+  crashed: {},
+  restarted: {},
+  invoked: { joins: alike, names: id },
+  answered: { joins: alike, names: id },
+  contradiction: {
+    joins: (a, b) => a.violation.at === b.violation.at,
+    names: ({ violation: { operations, versions } }) => [...operations, ...versions],
+  },
+  'write-lost': {
+    joins: (a, b) => a.write.version === b.write.version,
+    names: ({ write }) => [write.version, write.replacedBy],
+  },
+  reunited: { atOnce: true },
+};
+
+/** A policy with the index of its event kind. */
+export type NumberedLogPolicy = LogPolicy & { readonly number: number };
+
+/** Policies normalised to one object shape, as they are read for every event. Each gets only its own kind. */
+const BY_KIND = /* @__PURE__ */ byKind();
+
+function byKind(): ReadonlyMap<string, NumberedLogPolicy> {
+  return new Map(
+    Object.entries(LOG_POLICIES as Record<string, LogPolicy>).map(([kind, policy], number) => {
+      const { joins, names, lists, chorus, atOnce } = policy;
+      return [kind, { joins, names, lists, chorus, atOnce, number } as NumberedLogPolicy];
+    }),
+  );
+}
+
+export const logPolicyOf = ({ kind }: Happening): NumberedLogPolicy => BY_KIND.get(kind)!;

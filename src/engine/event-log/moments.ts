@@ -1,0 +1,28 @@
+/**
+ * Records the times of protocol notes and leadership changes, for stepping through a run. The notes themselves are
+ * not kept; a long run has millions.
+ */
+import { ChunkedList } from '../history/chunked-list.ts';
+import type { Observer, Slot } from '../kernel/ports.ts';
+import type { Micros } from '../model.ts';
+
+export class Moments implements Observer {
+  /** Distinct times at which any replica made a note, ascending. */
+  times = new ChunkedList<Micros>();
+  /** Times at which a replica became leader or stepped down, ascending. */
+  led: readonly Micros[] = [];
+  private last: Micros = -1;
+
+  noted(now: Micros, _slot: Slot, { kind }: { readonly kind: string }): void {
+    if (this.last !== now) this.times.push((this.last = now));
+    if (kind === 'became-leader' || kind === 'stepped-down') this.led = [...this.led, now];
+  }
+
+  clone(): Moments {
+    const copy = new Moments();
+    copy.times = this.times.clone();
+    copy.last = this.last;
+    copy.led = this.led;
+    return copy;
+  }
+}

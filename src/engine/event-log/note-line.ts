@@ -1,0 +1,29 @@
+/** Converts a single protocol note to an event log line, for display on its own. */
+import type { OperationRecord } from '../history/history.ts';
+import type { Slot } from '../kernel/ports.ts';
+import type { Micros, OperationId } from '../model.ts';
+import { logPolicyOf } from './happenings.ts';
+import type { LogEvent, Happening } from './happenings.ts';
+
+/** The operations that a note mentions; id 0 means none. */
+export const operationsIn = (note: { readonly kind: string }): readonly OperationId[] =>
+  logPolicyOf(note as Happening).names?.(note as Happening) ?? [];
+
+export function lineOfNote(
+  { time, slot, note }: { time: Micros; slot: Slot; note: { readonly kind: string } },
+  recordOf: (id: OperationId) => OperationRecord | undefined,
+): LogEvent {
+  const happening = note as Happening;
+  const { chorus, lists } = logPolicyOf(happening);
+  const ids = new Set(operationsIn(note));
+  return {
+    serial: 0,
+    first: time,
+    last: time,
+    count: 1,
+    slot,
+    happening,
+    all: chorus ? [slot] : (lists?.(happening) ?? []),
+    operations: [...ids].flatMap((id) => (id === 0 ? [] : (recordOf(id) ?? []))),
+  };
+}

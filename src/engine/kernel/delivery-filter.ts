@@ -1,0 +1,127 @@
+/**
+ * Filters messages on arrival at a replica: a blocked host pair drops them, and a held pair or a paused host
+ * queues them in arrival order. Without such faults this costs two checks.
+ *
+ * Simplification: a paused host has one buffer of `BACKLOG_MAX` messages instead of one per connection, and drops
+ * messages when it is full.
+ */
+import type { Micros } from '../model.ts';
+import type { Core } from './core.ts';
+import type { Transport } from './transport.ts';
+import { Pairs } from './pairs.ts';
+import type { HostPair } from './pairs.ts';
+import type { Replica } from './replica.ts';
+import { Transit } from './transit.ts';
+
+/** Maximum backlog of a paused host. A minute of heartbeats among five replicas is 2,400 messages. */
+export const BACKLOG_MAX = 4096;
+
+/** A timer that expired while its host was paused: its index, and its deadline at that time. */
+export interface DueTimer {
+  readonly timer: number;
+  readonly deadline: Micros;
+}
+/** The messages and timers that a paused host processes on resume, in order. */
+export type Backlog = readonly (Transit | DueTimer)[];
+
+export class DeliveryFilter {
+  readonly pairs: Pairs;
+  private readonly core: Core;
+  private readonly transport: Transport;
+  /** Messages between held host pairs, in arrival order. */
+  private held: Transit[];
+  /** The backlog of each paused host. */
+  private readonly backlogs: (Transit | DueTimer)[][];
+
+  constructor(core: Core, transport: Transport, hosts: number, original?: DeliveryFilter) {
+    this.core = core;
+    this.transport = transport;
+    this.pairs = original?.pairs.clone() ?? new Pairs(hosts);
+    this.held = original?.held.map((transit) => transit.clone()) ?? [];
+    this.backlogs =
+      original?.backlogs.map((backlog) =>
+        backlog.map((item) => (item instanceof Transit ? item.clone() : item)),
+      ) ?? Array.from({ length: hosts }, () => []);
+  }
+
+  /** True if the message can be delivered now; otherwise drops or queues it. `from` is a host, or -1. */
+  admits(transit: Transit, from: number, replica: Replica): boolean {
+    const { pairs } = this;
+    if (from >= 0 && pairs.any) {
+      if (pairs.has('block', from, replica.host)) {
+        this.kill(transit, 'block');
+        return false;
+      }
+      if (pairs.has('hold', from, replica.host)) {
+        this.wait(transit, 'held');
+        this.held.push(transit);
+        return false;
+      }
+    }
+    if (!replica.paused) return true;
+    this.queue(transit, replica.host);
+    return false;
+  }
+
+  /** Queues a timer that expired on a paused host. */
+  defer(due: DueTimer, host: number): void {
+    this.backlogs[host]!.push(due);
+  }
+
+  /** Removes and returns the messages that are no longer held, in arrival order. */
+  release(hostOf: (transit: Transit) => HostPair): readonly Transit[] {
+    if (this.held.length === 0) return this.held;
+    const free = this.held.filter((transit) => !this.pairs.has('hold', ...hostOf(transit)));
+    if (free.length > 0) this.held = this.held.filter((transit) => !free.includes(transit));
+    return free;
+  }
+
+  /** Removes a waiting message that an intervention has taken over. */
+  withdraw(transit: Transit): void {
+    for (const list of [this.held, ...this.backlogs]) {
+      const place = list.indexOf(transit);
+      if (place >= 0) list.splice(place, 1);
+    }
+  }
+
+  /** Removes and returns a host's backlog. */
+  drain(host: number): Backlog {
+    return this.backlogs[host]!.splice(0);
+  }
+
+  /** Number of messages waiting for a host to resume. */
+  waitingAt(host: number): number {
+    return this.backlogs[host]!.reduce((n, item) => n + (item instanceof Transit ? 1 : 0), 0);
+  }
+
+  /** All messages waiting because of a hold or a pause. */
+  get waiting(): readonly Transit[] {
+    const queued = this.backlogs.flatMap((backlog) =>
+      backlog.filter((item): item is Transit => item instanceof Transit),
+    );
+    return queued.length === 0 ? this.held : [...this.held, ...queued];
+  }
+
+  clone(core: Core, transport: Transport): DeliveryFilter {
+    return new DeliveryFilter(core, transport, this.backlogs.length, this);
+  }
+
+  private queue(transit: Transit, host: number): void {
+    if (this.backlogs[host]!.length >= BACKLOG_MAX) this.kill(transit, 'overload');
+    else {
+      this.wait(transit, 'paused');
+      this.backlogs[host]!.push(transit);
+    }
+  }
+
+  private wait(transit: Transit, why: 'held' | 'paused'): void {
+    transit.fate = 'waiting';
+    for (const observer of this.core.subscribers.waiting) {
+      observer.waiting(this.core.now, transit, why);
+    }
+  }
+
+  private kill(transit: Transit, why: 'block' | 'overload'): void {
+    this.transport.die(transit, { at: this.core.now, why, fibre: -1, where: -1 });
+  }
+}

@@ -1,0 +1,110 @@
+/** Constructors for messages in transit: protocol messages, requests and replies. */
+import { parentOperation } from '../model.ts';
+import type {
+  MessageClass,
+  OperationId,
+  ProtocolTypes,
+  ReplicaId,
+  Reply,
+  Request,
+} from '../model.ts';
+import { mixHash } from './random.ts';
+import type { Endpoint, Flight, ReplicaView } from './ports.ts';
+import type { Replica } from './replica.ts';
+import { Transit } from './transit.ts';
+import type { Reason } from './transit.ts';
+
+/** The payload of a reply to a request. */
+export interface ReplyMessage {
+  readonly id: OperationId;
+  readonly reply: Reply;
+}
+
+const NO_VERSIONS: readonly number[] = [];
+
+/** Builds a protocol message. `ordinal` distinguishes messages with the same reason, receiver and class. */
+export function messageTo(
+  to: ReplicaId,
+  replica: Replica,
+  message: ProtocolTypes['Message'],
+  messageClass: MessageClass,
+  reason: Reason,
+  ordinal: number,
+): Transit {
+  const { protocol, slot } = replica;
+  return new Transit(
+    replica.service,
+    slot,
+    replica.slotOf(to),
+    messageClass,
+    message.kind,
+    parentOperation(protocol.serves(message)),
+    protocol.carries(message),
+    reason,
+    mixHash(reason.index, ordinal),
+    message,
+    replica.gate,
+  );
+}
+
+/**
+ * Builds a request from a client or another service's replica. It leaves once the sender's journal is synced up to
+ * `after`.
+ */
+export function requestTo(
+  to: Replica,
+  from: Endpoint,
+  request: Request,
+  reason: Reason,
+  after: number,
+): Transit {
+  return new Transit(
+    to.service,
+    from,
+    to.slot,
+    'request',
+    'request',
+    parentOperation(request.id),
+    NO_VERSIONS,
+    reason,
+    reason.index,
+    request,
+    after,
+  );
+}
+
+/** Builds a reply to a client or to a calling replica. */
+export function answerTo(
+  to: Endpoint,
+  replica: Replica,
+  id: OperationId,
+  reply: Reply,
+  reason: Reason,
+): Transit {
+  return new Transit(
+    replica.service,
+    replica.slot,
+    to,
+    'answer',
+    'reply',
+    parentOperation(id),
+    NO_VERSIONS,
+    reason,
+    reason.index,
+    { id, reply },
+    replica.gate,
+  );
+}
+
+/** True for requests and replies, as opposed to protocol messages. */
+export const isClientLeg = ({ kind }: Pick<Flight, 'kind'>): boolean =>
+  kind === 'request' || kind === 'reply';
+
+/** True if a replica forwards this message to another on behalf of a client (see `Protocol.once`). */
+export function isRelayed(
+  { from, to, payload }: Pick<Flight, 'from' | 'to' | 'payload'>,
+  replicas: readonly Pick<ReplicaView, 'protocol'>[],
+): boolean {
+  if (from < 0 || to < 0) return false;
+  return replicas[from]!.protocol.once?.(payload as { readonly kind: string }) ?? false;
+}

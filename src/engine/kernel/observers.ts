@@ -1,0 +1,32 @@
+/** Groups observers by hook once, so that an event calls only the observers that handle it. */
+import type { Observer } from './ports.ts';
+
+type Hook = Exclude<keyof Observer, 'clone'>;
+type ObserverWith<H extends Hook> = Observer & Required<Pick<Observer, H>>;
+/** For each hook, the observers that implement it, in their original order. */
+export type ObserversByHook = { readonly [H in Hook]: readonly ObserverWith<H>[] };
+
+export function observersByHook(observers: readonly Observer[]): ObserversByHook {
+  const withHook = <H extends Hook>(hook: H): readonly ObserverWith<H>[] =>
+    observers.filter((observer): observer is ObserverWith<H> => observer[hook] !== undefined);
+  return {
+    sent: withHook('sent'),
+    delivered: withHook('delivered'),
+    died: withHook('died'),
+    resent: withHook('resent'),
+    invoked: withHook('invoked'),
+    overloaded: withHook('overloaded'),
+    stepped: withHook('stepped'),
+    responded: withHook('responded'),
+    noted: withHook('noted'),
+    crashed: withHook('crashed'),
+    restarted: withHook('restarted'),
+    cutChanged: withHook('cutChanged'),
+    waiting: withHook('waiting'),
+    touched: withHook('touched'),
+    pairChanged: withHook('pairChanged'),
+    paused: withHook('paused'),
+    resumed: withHook('resumed'),
+    switched: withHook('switched'),
+  };
+}

@@ -1,0 +1,125 @@
+/**
+ * Deterministic randomness: every draw is a stateless hash of (seed, purpose, entity, key), so a message's delay
+ * or loss never depends on which other messages were sent.
+ */
+import type { OperationId } from '../model.ts';
+
+/** A named stream of random draws, such as "latency". */
+export interface Purpose {
+  readonly name: string;
+  readonly hash: number;
+}
+
+/** A draw recorded for tests. Equal keys must give equal values in every run with the same seed. */
+export interface RecordedDraw {
+  readonly purpose: string;
+  readonly key: readonly number[];
+  readonly value: number;
+}
+
+/** Mixes one 32-bit integer into a hash; a bijection of `h` for each `x` (after splitmix). */
+export function mixHash(h: number, x: number): number {
+  let z = Math.imul(h ^ x, 0x9e3779b1) + 0x6d2b79f5;
+  z = Math.imul(z ^ (z >>> 16), 0x21f0aaad);
+  z = Math.imul(z ^ (z >>> 15), 0x735a2d97);
+  return z ^ (z >>> 15);
+}
+
+/** Hashes a string by its UTF-16 code units. */
+export function hashText(text: string): number {
+  let h = text.length;
+  for (let i = 0; i < text.length; i++) h = mixHash(h, text.charCodeAt(i));
+  return h;
+}
+
+export function purpose(name: string): Purpose {
+  return { name, hash: hashText(name) };
+}
+
+/** The bits of an integer above the low 32. */
+export const upper = (x: number): number => Math.floor(x * 2 ** -32) | 0;
+
+/** The cause id (non-negative) of the message chain started by one attempt of a client operation. */
+export function attemptCause(id: OperationId, attempt: number): number {
+  return id * 128 + (attempt % 128);
+}
+
+/** The cause id (negative) of the message chain started by the `ordinal`-th firing of a timer. */
+export function timerCause(slot: number, timerHash: number, ordinal: number): number {
+  return -1 - ((mixHash(timerHash, slot) >>> 0) * 2 ** 20 + (ordinal % 2 ** 20));
+}
+
+/** The key for the next draws. Kept in a typed array because many of its numbers would be boxed as arguments. */
+const key = new Int32Array(6);
+
+/** Sets the key for `keyedDraw`. `KeyedRandom.uniform` takes the same arguments and overwrites the key. */
+export function setKey(a: number, b: number, c: number, cause: number, index: number): void {
+  key[0] = a;
+  key[1] = b;
+  key[2] = c;
+  key[3] = cause;
+  key[4] = upper(cause);
+  key[5] = index;
+}
+
+/** The draw for the current key. `prefix` is the hash of seed, purpose and entity. */
+export function keyedDraw(prefix: number): number {
+  let h = prefix;
+  for (let i = 0; i < 6; i++) h = mixHash(h, key[i]!);
+  return (h >>> 0) * 2 ** -32;
+}
+
+export class KeyedRandom {
+  readonly seed: number;
+  private readonly recorder: ((drawn: RecordedDraw) => void) | null;
+  private readonly purposes = new Map<string, Purpose>();
+
+  /** `recorder` is called with every draw, for tests. */
+  constructor(seed: number, recorder: ((drawn: RecordedDraw) => void) | null = null) {
+    this.seed = mixHash(seed | 0, upper(seed));
+    this.recorder = recorder;
+  }
+
+  /**
+   * A uniform 32-bit draw in [0, 1) for `entity`. The remaining arguments form the key; pass 0 for unused ones.
+   * `cause` may be any integer, the others must fit 32 bits.
+   */
+  uniform(
+    purpose: Purpose,
+    entity: number,
+    a: number,
+    b: number,
+    c: number,
+    cause: number,
+    index: number,
+  ): number {
+    setKey(a, b, c, cause, index);
+    const value = keyedDraw(this.prefix(purpose, entity));
+    this.recorder?.({ purpose: purpose.name, key: [entity, a, b, c, cause, index], value });
+    return value;
+  }
+
+  /** The prefix for `keyedDraw`, whose draws bypass the recorder. */
+  prefix(purpose: Purpose, entity: number): number {
+    return mixHash(mixHash(this.seed, purpose.hash), entity);
+  }
+
+  get isRecorded(): boolean {
+    return this.recorder !== null;
+  }
+
+  /** A uniform draw for a client, from the stream called `name`. */
+  client(name: string, client: number, ordinal: number): number {
+    let named = this.purposes.get(name);
+    if (!named) {
+      named = purpose(`client/${name}`);
+      this.purposes.set(name, named);
+    }
+    return this.uniform(named, client, 0, 0, 0, ordinal, 0);
+  }
+}
+
+/** Maps a uniform draw to an integer in [min, max]. */
+export function uniformInteger(min: number, max: number, draw: number): number {
+  return min + Math.floor(draw * (max - min + 1));
+}

@@ -1,0 +1,218 @@
+/** Carries messages from sending to delivery or loss, with one queued event per message for any route length. */
+import { unboxed } from '../model.ts';
+import type { Micros } from '../model.ts';
+import { EVENT } from './core.ts';
+import type { Core } from './core.ts';
+import { sample } from './delay.ts';
+import { mixHash, purpose } from './random.ts';
+import { InFlight } from './in-flight.ts';
+import type { Endpoint, Slot } from './ports.ts';
+import type { AccessSpec, Network } from './spec.ts';
+import type { Streams, StreamsFor, StreamPort } from './streams.ts';
+import { TRACED } from './trace.ts';
+import type { DeathRecord, Transit } from './transit.ts';
+
+const ACCESS = purpose('access');
+/** Salt that gives a duplicate different random draws from the original. */
+const DUPLICATE = 0x2d;
+
+export class Transport implements StreamPort {
+  readonly network: Network;
+  readonly inFlight: InFlight;
+  sent = 0;
+  delivered = 0;
+  lost = 0;
+  private readonly core: Core;
+  private readonly access: readonly AccessSpec[];
+  /** Site of each replica slot. */
+  private readonly sites: readonly number[];
+  /** Current site of each client; initially the site of its access link. */
+  private readonly clientSites: number[];
+  /** TCP-like retransmission. Null means messages are datagrams and losses are final. */
+  private readonly streams: Streams | null;
+
+  constructor(
+    core: Core,
+    access: readonly AccessSpec[],
+    sites: readonly number[],
+    network: Network,
+    streams: StreamsFor | null,
+    original?: Transport,
+  ) {
+    this.core = core;
+    this.access = access;
+    this.sites = sites;
+    this.network = network;
+    this.inFlight = original?.inFlight.clone() ?? new InFlight();
+    this.clientSites = original?.clientSites.slice() ?? access.map(({ site }) => site);
+    this.streams = original?.streams?.clone(core, this) ?? streams?.(core, this) ?? null;
+    if (!original) return;
+    this.sent = original.sent;
+    this.delivered = original.delivered;
+    this.lost = original.lost;
+  }
+
+  clone(core: Core): Transport {
+    return new Transport(core, this.access, this.sites, this.network.clone(), null, this);
+  }
+
+  post(transit: Transit): void {
+    const { from, to } = transit;
+    const { core } = this;
+    transit.id = this.sent++;
+    transit.sentAt = core.now;
+    transit.fromSite = this.siteOf(from);
+    transit.toSite = this.siteOf(to);
+    if (from < 0) transit.accessBefore = this.accessTime(from, transit);
+    if (to < 0) transit.accessAfter = this.accessTime(to, transit);
+    this.network.send(core.now, transit, core.draws);
+    this.enqueue(transit, this.inFlight.add(transit));
+    core.sent(transit);
+  }
+
+  /** True if the network duplicates this newly sent message. */
+  doubles(transit: Transit): boolean {
+    return this.network.duplicates(transit, this.core.draws);
+  }
+
+  /** Returns a copy of the message with independent random draws. */
+  duplicate(transit: Transit): Transit {
+    return transit.twin(mixHash(transit.index, DUPLICATE));
+  }
+
+  /** Handles the event for slot `place`. Returns the arriving message, or null if it is lost, delayed or stale. */
+  ring(place: number): Transit | null {
+    const transit = this.inFlight.places[place]!;
+    transit.queued--;
+    const counts = transit.fate === 'flying' && transit.queuedAt === this.core.now;
+    if (counts && this.streams?.defers(transit, place)) return null;
+    const { doom } = transit;
+    if (counts && doom) this.die(transit, doom);
+    if (transit.queued === 0 && !transit.waits) this.inFlight.remove(place);
+    return counts && !doom ? transit : null;
+  }
+
+  /** Marks a message as delivered. `numbers` is the protocol's summary of it for the trace. */
+  deliver(transit: Transit, numbers: readonly number[] | null = null): void {
+    transit.fate = 'delivered';
+    this.delivered++;
+    this.core.ended(TRACED.delivered, transit, numbers);
+    this.core.delivered(transit);
+  }
+
+  die(transit: Transit, death: DeathRecord): void {
+    this.recordLoss(transit, death);
+    for (const observer of this.core.subscribers.died) observer.died(transit);
+    this.streams?.close(transit);
+  }
+
+  /** Records a lost packet as a separate flight; the message itself will be retransmitted. */
+  lose(packet: Transit, message: Transit): void {
+    packet.id = this.sent++;
+    this.recordLoss(packet, { ...packet.doom!, why: 'resent' });
+    for (const observer of this.core.subscribers.resent) observer.resent(packet, message);
+  }
+
+  /** On a crash, drops the replica's pending retransmissions and the messages buffered for it out of order. */
+  forget(slot: Slot): void {
+    const { now } = this.core;
+    const { places } = this.inFlight;
+    const gone = places.flatMap((transit, place) => {
+      if (transit?.fate !== 'flying') return [];
+      // Packets already sent still arrive, but will not be retransmitted if lost.
+      if (transit.from === slot) transit.abandoned = true;
+      const isDue = transit.from === slot && transit.sentAt > now;
+      return isDue || (transit.to === slot && transit.waits) ? [place] : [];
+    });
+    for (const place of gone) {
+      const transit = places[place]!;
+      const why = transit.from === slot ? 'loss' : 'down';
+      transit.sentAt = Math.min(transit.sentAt, now);
+      this.die(transit, { at: now, fibre: -1, where: -1, why });
+      if (transit.queued === 0) this.inFlight.remove(place);
+    }
+  }
+
+  /** Moves a client to `site` for all future messages. */
+  moveClient(client: number, site: number): void {
+    this.clientSites[client] = site;
+  }
+
+  cut(fibre: number, where: number): void {
+    const { core, inFlight, network } = this;
+    core.traced(TRACED.cut, fibre);
+    core.trace.integer(where);
+    if (network.cut(core.now, fibre, where, inFlight.places, core.draws)) this.changed(fibre, true);
+  }
+
+  heal(fibre: number): void {
+    const { core, inFlight, network } = this;
+    core.traced(TRACED.heal, fibre);
+    if (network.heal(core.now, fibre, inFlight.places, core.draws)) this.changed(fibre, false);
+  }
+
+  /** Sets a link's loss rate or extra delay for messages that enter it from now on. */
+  set(fibre: number, what: 'loss' | 'extra', value: number): void {
+    const { core, inFlight, network } = this;
+    network.set(core.now, fibre, what, value, inFlight.places, core.draws);
+    this.followNetwork();
+  }
+
+  storm(fibre: number, duration: Micros): void {
+    const { core, inFlight, network } = this;
+    core.traced(TRACED.storm, fibre);
+    core.trace.whole(duration);
+    network.storm(core.now, fibre, core.now + duration, inFlight.places, core.draws);
+    this.followNetwork();
+  }
+
+  updateTables(): void {
+    const { core, inFlight, network } = this;
+    core.traced(TRACED.tables, 0);
+    network.updateTables(core.now, inFlight.places, core.draws);
+    this.followNetwork();
+  }
+
+  private changed(fibre: number, cut: boolean): void {
+    const { core, network } = this;
+    core.schedule(core.now + network.detectionDelay, EVENT.tables, 0);
+    for (const observer of core.subscribers.cutChanged) observer.cutChanged(core.now, fibre, cut);
+    this.followNetwork();
+  }
+
+  /** After a network change, drops the messages that are lost now and reschedules the others affected. */
+  private followNetwork(): void {
+    this.inFlight.places.forEach((transit, place) => {
+      if (transit?.fate !== 'flying' || transit.endsAt === transit.queuedAt) return;
+      if (transit.doom && transit.endsAt === this.core.now) this.die(transit, transit.doom);
+      else this.enqueue(transit, place);
+    });
+  }
+
+  enqueue(transit: Transit, place: number): void {
+    transit.queuedAt = transit.endsAt;
+    transit.queued++;
+    this.core.schedule(transit.queuedAt, EVENT.transit, place);
+  }
+
+  private siteOf(end: Endpoint): number {
+    return end < 0 ? this.clientSites[-1 - end]! : this.sites[end]!;
+  }
+
+  /** Latency of a client's access link, at least 1 microsecond. */
+  private accessTime(end: Endpoint, { from, to, cause, index }: Transit): Micros {
+    const client = -1 - end;
+    const drawn = this.core.draws.uniform(ACCESS, client, from, to, 0, cause, index);
+    return unboxed(Math.max(1, sample(this.access[client]!.delay, drawn)));
+  }
+
+  private recordLoss(transit: Transit, death: DeathRecord): void {
+    transit.fate = 'died';
+    transit.death = death;
+    this.lost++;
+    this.core.ended(TRACED.died, transit, null);
+    this.core.trace.integer(death.fibre);
+    this.core.trace.integer(death.where);
+    this.inFlight.died(transit, this.core.now);
+  }
+}

@@ -1,0 +1,67 @@
+/**
+ * An experiment on a user-defined quorum system, with the disk latencies of the PBS paper. Estimates how soon
+ * after a write the reads are fresh.
+ */
+import type { Experiment, ExperimentRow } from './experiment.ts';
+import { DISK, SSD } from './pbs.ts';
+import { quorumSystem } from './quorum-system.ts';
+
+export interface CustomQuorumSystem {
+  /** Replication factor N: 1 to `MAX_CUSTOM_REPLICAS`. */
+  readonly copies: number;
+  /** Read and write quorum sizes R and W: 1 to `copies`. */
+  readonly read: number;
+  readonly write: number;
+  readonly disks: 'ssd' | 'disk';
+}
+
+export const MAX_CUSTOM_REPLICAS = 7;
+
+/** Evenly spaced delays from a write's acknowledgement to the reads, in ms. */
+export const READ_AFTER: Readonly<Record<CustomQuorumSystem['disks'], readonly number[]>> = {
+  ssd: [0, 0.5, 1, 1.5, 2, 2.5, 3, 3.5],
+  disk: [0, 10, 20, 30, 40, 50, 60, 70],
+};
+
+/** The latency quantile that is reported. */
+const SHARE = 0.99;
+
+/** Builds an experiment that has no published values to compare with. */
+export function customExperiment({ copies, read, write, disks }: CustomQuorumSystem): {
+  readonly published: readonly ExperimentRow[];
+  readonly scenarios: Experiment['scenarios'];
+  readonly runs: number;
+} {
+  const quorums = { r: read, w: write };
+  const after = READ_AFTER[disks];
+  const system = quorumSystem({
+    name: 'own',
+    copies,
+    read,
+    write,
+    latency: SSD,
+    classes: { copy: disks === 'ssd' ? SSD : DISK },
+    fanout: 'all',
+    readAfter: after.map((t) => t * 1000),
+    writes: 100,
+  });
+  const time = (kind: 'read' | 'write'): ExperimentRow => ({
+    row: kind,
+    subject: { kind: `${kind}-time`, share: SHARE, ...quorums },
+    unit: 'ms',
+    series: `own/${kind}`,
+    statistic: { kind: 'quantile', share: SHARE },
+  });
+  const fresh = after.map((t): ExperimentRow => ({
+    row: `fresh-${t}`,
+    subject: { kind: 'fresh', t, ...quorums },
+    unit: 'share',
+    series: `own/after-${t * 1000}`,
+    statistic: { kind: 'share', from: 0, below: 1 },
+  }));
+  return {
+    published: [time('read'), time('write'), ...fresh],
+    scenarios: { own: system },
+    runs: 200,
+  };
+}

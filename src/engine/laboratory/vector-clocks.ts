@@ -1,0 +1,33 @@
+/**
+ * Vector clocks as in the Dynamo paper (§4.4): for each version, the number of each server's versions in its
+ * causal past, itself included. The engine's own vectors hold timestamps instead of counts.
+ */
+import type { VersionId } from '../model.ts';
+import type { DynamoRecord, DynamoVersion } from '../protocol/dynamo/types.ts';
+import type { Simulation } from '../scenario/simulation.ts';
+
+/**
+ * Returns each version's vector clock, indexed by replica. Reads the journals, so overwritten versions are
+ * included.
+ */
+export function vectorClocksOf({
+  replicas,
+}: Simulation): ReadonlyMap<VersionId, readonly number[]> {
+  const versions = new Map<VersionId, DynamoVersion>();
+  for (const { journal, protocol } of replicas) {
+    if (protocol.agreesBy !== 'versions') continue;
+    for (const record of journal as readonly DynamoRecord[]) {
+      if (record.kind === 'applied') versions.set(record.version.value.id, record.version);
+    }
+  }
+  const made = [...versions.values()];
+  const past = ({ key, vector }: DynamoVersion): number[] =>
+    replicas.map(
+      ({ id }) =>
+        made.filter(
+          ({ key: other, stamp: [time, by] }) =>
+            other === key && by === id && time <= (vector[id] ?? 0),
+        ).length,
+    );
+  return new Map(made.map((version) => [version.value.id, past(version)]));
+}

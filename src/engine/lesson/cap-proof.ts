@@ -1,0 +1,129 @@
+/**
+ * The CAP proof (Gilbert and Lynch 2002, theorem 1) as an exercise. The learner chooses the replies of two
+ * replicas in two worlds: one with a payment at the first replica and one without. In both, the second replica is
+ * then asked for the balance. Each world is a run with `answer` interventions, checked by the live checker.
+ */
+import type { Micros } from '../model.ts';
+import { holdsOnlyNumbers } from '../scenario/key-operations.ts';
+import { createSimulation } from '../scenario/create.ts';
+import type { Simulation } from '../scenario/simulation.ts';
+import type { Intervention, Run } from '../scenario/types.ts';
+
+type Invocation = Extract<Intervention, { kind: 'invoke' }>;
+
+/** A run with a payment followed by a read of the balance. */
+export interface ProofSetup {
+  readonly run: Run;
+  readonly until: Micros;
+  readonly payment: Invocation;
+  readonly check: Invocation;
+  /** The balance before and after the payment. */
+  readonly balances: readonly number[];
+}
+
+export interface ProofReplies {
+  /** True if the first replica processes the payment; false if it refuses. */
+  readonly confirms: boolean;
+  /** The balance that the second replica returns; null if it refuses. */
+  readonly tells: number | null;
+}
+
+export interface ProofWorld {
+  /** True if the payment is requested in this world. */
+  readonly pays: boolean;
+  readonly run: Run;
+  readonly from: Micros;
+  readonly until: Micros;
+  /** Clients that a running replica did not serve. Any entry means that availability is lost. */
+  readonly refused: readonly string[];
+  /** True if the history is linearizable. */
+  readonly oneStory: boolean;
+}
+
+/** Returns the first manual payment, its amount and the first later read; null if either is missing. */
+export function findProofRequests({ interventions }: Run) {
+  const asked = interventions.filter((act) => act.kind === 'invoke');
+  for (const payment of asked) {
+    const { act, at } = payment;
+    if (act.kind !== 'change' || act.change.kind !== 'pay') continue;
+    const check = asked.find((one) => one.act.kind === 'check' && one.at > at);
+    return check ? { payment, check, amount: act.change.amount } : null;
+  }
+  return null;
+}
+
+/** Returns null if the run has no payment followed by a read, or the value is not a plain number. */
+export function proofSetupIn(simulation: Simulation): ProofSetup | null {
+  const { run, now: until, scenario } = simulation;
+  const asked = findProofRequests(run);
+  if (!asked) return null;
+  const { payment, check, amount } = asked;
+  const { service } = scenario.clients.find(({ id }) => id === check.client)!;
+  const { data } = simulation.begins(service, check.act.key);
+  if (data === null || !holdsOnlyNumbers(scenario.services[service]!)) return null;
+  return { run, until, payment, check, balances: [data, data - amount] };
+}
+
+function worldOf(
+  { run: given, until, payment, check }: ProofSetup,
+  answers: ProofReplies,
+  pays: boolean,
+) {
+  const answer = ({ at, client }: Invocation, tells: number | null): Intervention => ({
+    kind: 'answer',
+    at,
+    client,
+    ...(tells !== null && { tells }),
+  });
+  const interventions = given.interventions.flatMap((act) => {
+    if (act === check) return [answer(check, answers.tells), act];
+    if (act !== payment) return [act];
+    if (!pays) return [];
+    return answers.confirms ? [act] : [answer(payment, null), act];
+  });
+  const run = { ...given, interventions };
+  const simulation = createSimulation(run);
+  simulation.runUntil(until);
+  const refused = simulation.hands
+    .filter(({ outcome }) => outcome !== 'ok' && outcome !== 'declined')
+    .map(({ client }) => simulation.scenario.clients[client]!.id);
+  const linearizable = simulation.measures().violations.length === 0;
+  return {
+    pays,
+    run,
+    from: payment.at - 1,
+    until,
+    refused,
+    oneStory: linearizable,
+  } satisfies ProofWorld;
+}
+
+export interface ProofAttempt {
+  readonly answers: ProofReplies;
+  /** The worlds with and without the payment. A partitioned replica cannot tell them apart. */
+  readonly worlds: readonly ProofWorld[];
+}
+
+/** Checks every pair of replies in both worlds, omitting balances that are wrong in both. */
+export const checkAllProofReplies = (setup: ProofSetup): readonly ProofAttempt[] =>
+  [true, false]
+    .flatMap((confirms) => [...setup.balances, null].map((tells) => ({ confirms, tells })))
+    .map((answers) => ({
+      answers,
+      worlds: [true, false].map((pays) => worldOf(setup, answers, pays)),
+    }));
+
+export const isSound = ({ refused, oneStory: linearizable }: ProofWorld): boolean =>
+  linearizable && refused.length === 0;
+
+/**
+ * Counts the reply pairs that keep consistency and availability in both worlds. If `hears`, there is no partition,
+ * so the second replica may reply differently in each world.
+ */
+export function countSoundReplies(setup: ProofSetup, hears: boolean): number {
+  const all = checkAllProofReplies(setup);
+  const isSoundUnpaid = ({ worlds }: ProofAttempt): boolean => isSound(worlds[1]!);
+  return all
+    .filter(({ worlds }) => isSound(worlds[0]!))
+    .filter((one) => (hears ? all.some(isSoundUnpaid) : isSoundUnpaid(one))).length;
+}

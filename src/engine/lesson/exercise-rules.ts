@@ -1,0 +1,77 @@
+/** Checks, without simulating, that a learner's run changes only what an exercise allows. */
+import { isSameRunPart } from '../scenario/same.ts';
+import type { Run, Setting } from '../scenario/types.ts';
+import type { Dimension, Exercise, LessonIntervention } from './types.ts';
+
+/** `not-free`: a forbidden change was made. `too-many`: the intervention limit was exceeded. */
+export type Foul = 'not-free' | 'too-many';
+
+export interface ExerciseConduct {
+  /** Number of the learner's interventions. Simultaneous ones count as one. */
+  readonly hands: number;
+  readonly foul: Foul | null;
+}
+
+/** Setting paths changed by choosing a mode or its quorum sizes. */
+const MODE_SETTING_PATH = /^services\.[^.]+\.(mode|read|write)$/;
+
+/** JSON with sorted keys, because decoding a share link may reorder fields. */
+const canonicalJson = (part: unknown): string =>
+  JSON.stringify(part, (_, value: unknown) =>
+    typeof value === 'object' && value !== null && !Array.isArray(value)
+      ? Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1)))
+      : value,
+  );
+
+/** Like `isSameRunPart`, but ignores field order, which a share link may change. */
+export const isAlike = (a: unknown, b: unknown): boolean =>
+  isSameRunPart(a, b) || canonicalJson(a) === canonicalJson(b);
+
+/** The entry that an exercise's `may` list needs to allow this intervention. */
+export const permissionFor = (act: LessonIntervention): string =>
+  act.kind === 'invoke' ? act.client : act.kind;
+
+const valuesOf = (settings: readonly Setting[]) =>
+  new Map(settings.map(({ path, value }) => [path, value]));
+
+/** Checks the learner's `run` against the exercise's limits. `set` is the run at its start. */
+export function conductIn(
+  { may, hands, space = [] }: Exercise,
+  set: Run,
+  run: Run,
+): ExerciseConduct {
+  const isFree = (what: string): boolean => may?.includes(what) ?? true;
+  const given = new Set(set.interventions.map(canonicalJson));
+  const own = run.interventions.filter((act) => !given.has(canonicalJson(act)));
+  const [was, is] = [valuesOf(set.settings), valuesOf(run.settings)];
+  const isChoice = (path: string): boolean =>
+    space.some((one) => one.path === path && one.values.some((value) => value === is.get(path)));
+  const isAllowed =
+    isAlike(set.scenario, run.scenario) &&
+    set.seed === run.seed &&
+    (set.mode === run.mode || isFree('rule')) &&
+    run.interventions.length - own.length === set.interventions.length &&
+    own.every((act) => isFree(permissionFor(act))) &&
+    [...was.keys(), ...is.keys()].every(
+      (path) =>
+        isSameRunPart(was.get(path), is.get(path)) ||
+        isChoice(path) ||
+        (isFree('rule') && MODE_SETTING_PATH.test(path)),
+    );
+  const made = new Set(own.map(({ at }) => at)).size;
+  const foul = made > (hands ?? Infinity) ? 'too-many' : null;
+  return { hands: made, foul: isAllowed ? foul : 'not-free' };
+}
+
+/** Every combination of the dimensions' values. The last dimension varies fastest. */
+export const settingCombinations = (space: readonly Dimension[]): readonly (readonly Setting[])[] =>
+  space.reduce<readonly (readonly Setting[])[]>(
+    (cells, { path, values }) =>
+      cells.flatMap((cell) => values.map((value) => [...cell, { path, value }])),
+    [[]],
+  );
+
+export const withSettings = (run: Run, chosen: readonly Setting[]): Run => ({
+  ...run,
+  settings: [...run.settings.filter(({ path }) => !valuesOf(chosen).has(path)), ...chosen],
+});

@@ -1,0 +1,48 @@
+/** Helpers for writing the built-in lessons. Times are in milliseconds. */
+import { ms } from '../../scenario/common.ts';
+import type { Setting } from '../../scenario/types.ts';
+import type {
+  Condition,
+  TimedLessonIntervention,
+  LessonIntervention,
+  LessonRun,
+} from '../types.ts';
+
+/** With this seed, BKC is the leader when a lesson begins. */
+export const SEED = 7;
+/** Default lesson start time, by which a leader has been elected. */
+export const STARTS = ms(1000);
+
+export const ISLAND = ['mahim-causeway', 'dadar-sion-rail', 'harbour'];
+
+export const at = (millis: number, intervention: LessonIntervention): TimedLessonIntervention => ({
+  after: ms(millis),
+  ...intervention,
+});
+
+export const lessonPayment = (client: string, amount: number): LessonIntervention => ({
+  kind: 'invoke',
+  client,
+  act: { kind: 'change', key: 'wallet', change: { kind: 'pay', amount } },
+});
+export const lessonRead = (client: string, key = 'wallet'): LessonIntervention => ({
+  kind: 'invoke',
+  client,
+  act: { kind: 'check', key },
+});
+export const cut = (fibres: string[]): LessonIntervention => ({ kind: 'cut', fibres });
+export const heal = (fibres: string[]): LessonIntervention => ({ kind: 'heal', fibres });
+
+export const inMumbai = (mode: NonNullable<LessonRun['mode']>, ...settings: Setting[]) => ({
+  scenario: 'mumbai',
+  mode,
+  settings,
+  seed: SEED,
+});
+
+export const paid = (client: string): Condition => [`${client}.says`, 'is', 'ok'];
+export const unanswered = (client: string): Condition => [
+  `${client}.says`,
+  'in',
+  ['failed', 'unknown'],
+];

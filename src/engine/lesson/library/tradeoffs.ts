@@ -1,0 +1,183 @@
+/** Lessons on the latency cost of consensus and the limits of quorums. */
+import { ms } from '../../scenario/common.ts';
+import type { Lesson } from '../types.ts';
+import {
+  ISLAND,
+  STARTS,
+  at,
+  lessonRead,
+  cut,
+  inMumbai,
+  paid,
+  lessonPayment,
+  unanswered,
+} from './builders.ts';
+
+const LINEARIZABLE = ['contradictions', 'is', 0] as const;
+
+const LATENCY = { kind: 'latency', say: 'latency', runs: ['ap', 'cp'] } as const;
+
+export const sunny: Lesson = {
+  version: 1,
+  id: 'sunny',
+  // Clients stop before the step ends, because followers learn of a commit after the leader.
+  run: inMumbai('ap', { path: 'crowd.size', value: 12 }, { path: 'crowd.end', value: ms(6500) }),
+  starts: STARTS,
+  steps: [
+    { say: 'noCut', shown: { service: 'main', key: 'family-1' }, plays: ms(6000) },
+    { say: 'atOnce', holds: [['write.p50Ms', '<=', 9]] },
+    {
+      say: 'asksFirst',
+      again: true,
+      run: { mode: 'cp' },
+      plays: ms(6000),
+      holds: [['agree', 'is', true]],
+      figure: LATENCY,
+      bet: {
+        ask: 'howLong',
+        options: [
+          { say: 'asBefore', if: [['write.p50Ms', '<=', 9]], reply: 'thereAndBack' },
+          {
+            say: 'oneJourney',
+            if: [
+              ['write.p50Ms', '>=', 10],
+              ['write.p50Ms', '<=', 50],
+            ],
+            reply: 'twoJourneys',
+          },
+          { say: 'more', if: [['write.p50Ms', '>=', 51]], why: 'twoJourneys' },
+        ],
+      },
+    },
+    { say: 'price', large: true, holds: [['dearerMs', '>=', 1]], figure: LATENCY },
+    {
+      say: 'otherPrice',
+      holds: [['before.contradictions', '>=', 1], LINEARIZABLE],
+      figure: LATENCY,
+    },
+    {
+      say: 'quicker',
+      again: true,
+      run: { settings: [] },
+      shown: { service: 'main', key: 'wallet' },
+      exercise: {
+        goal: [paid('asha'), ['asha.waitedMs', '<=', 50]],
+        may: ['asha', 'move'],
+        hint: 'toTheLeader',
+        offers: ['worli', 'bkc', 'vashi'].map((host) => ({ kind: 'move', client: 'asha', host })),
+      },
+    },
+    { say: 'afterwards' },
+  ],
+};
+
+const [WRITE, READ] = ['services.main.write', 'services.main.read'];
+const levels = (write: number, read: number) => [
+  { path: WRITE, value: write },
+  { path: READ, value: read },
+];
+const QUORUM_SIZES = [1, 2, 3, 4, 5];
+const W_AND_R = [
+  { say: 'w', path: WRITE, values: QUORUM_SIZES },
+  { say: 'r', path: READ, values: QUORUM_SIZES },
+];
+
+export const quorum: Lesson = {
+  version: 1,
+  id: 'quorum',
+  run: inMumbai('tunable', ...levels(3, 3)),
+  starts: STARTS,
+  steps: [
+    { say: 'wAndR', gate: 'hand', acts: [at(0, cut(ISLAND))], plays: ms(1200) },
+    {
+      say: 'threeAndThree',
+      gate: 'hand',
+      acts: [at(0, lessonPayment('asha', 400)), at(150, lessonPayment('ravi', 300))],
+      plays: ms(400),
+    },
+    {
+      say: 'southRefused',
+      holds: [unanswered('asha'), paid('ravi')],
+      figure: { kind: 'reach', say: 'reachThree' },
+    },
+    {
+      say: 'oneAndFive',
+      again: true,
+      starts: ms(2200),
+      run: {
+        settings: levels(1, 5),
+        interventions: [{ kind: 'cut', at: STARTS, fibres: ISLAND }],
+      },
+      acts: [at(0, lessonPayment('asha', 400)), at(150, lessonPayment('ravi', 300))],
+      plays: ms(400),
+      figure: { kind: 'reach', say: 'reachFive' },
+      bet: {
+        ask: 'whoCanPay',
+        options: [
+          { say: 'everybody', if: [paid('asha'), paid('ravi')], reply: 'readsFirst' },
+          { say: 'north', if: [unanswered('asha'), paid('ravi')], reply: 'mostNotAll' },
+          { say: 'nobody', if: [unanswered('asha'), unanswered('ravi')], why: 'mostNotAll' },
+        ],
+      },
+    },
+    {
+      say: 'paySouth',
+      exercise: { goal: [paid('asha')], may: [], hint: 'twoCopies', space: W_AND_R },
+    },
+    {
+      say: 'andRight',
+      run: { settings: levels(2, 2) },
+      exercise: { goal: [paid('asha'), LINEARIZABLE], may: [], hint: 'tryAll', space: W_AND_R },
+    },
+    { say: 'afterwards' },
+  ],
+};
+
+export const lock: Lesson = {
+  version: 1,
+  id: 'lock',
+  run: inMumbai('tunable', ...levels(3, 3)),
+  starts: STARTS,
+  steps: [
+    {
+      say: 'overlap',
+      gate: 'hand',
+      acts: [at(0, lessonPayment('asha', 100)), at(120, lessonRead('ravi'))],
+      plays: ms(300),
+    },
+    {
+      say: 'seesNewest',
+      holds: [['ravi.sees', 'is', 500]],
+      figure: { kind: 'quorums', say: 'inTurn' },
+    },
+    {
+      say: 'sameInstant',
+      again: true,
+      gate: 'hand',
+      acts: [at(0, lessonPayment('asha', 400)), at(0, lessonPayment('ravi', 300))],
+      plays: ms(400),
+      figure: { kind: 'quorums', say: 'atOnce' },
+      bet: {
+        ask: 'whatTold',
+        options: [
+          {
+            say: 'oneDeclined',
+            if: [
+              ['paid', 'is', 1],
+              ['asha.says', 'in', ['ok', 'declined']],
+              ['ravi.says', 'in', ['ok', 'declined']],
+            ],
+            reply: 'notWrittenYet',
+          },
+          { say: 'bothPaid', if: [['paid', 'is', 2]], why: 'noLock' },
+          { say: 'oneWaits', if: [['waiting', '>=', 1]], reply: 'noLock' },
+        ],
+      },
+    },
+    {
+      say: 'onlyOne',
+      exercise: { goal: [['paid', 'is', 1], LINEARIZABLE], may: ['rule'], hint: 'oneOrder' },
+    },
+    { say: 'afterwards' },
+  ],
+};

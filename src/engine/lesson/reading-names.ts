@@ -1,0 +1,69 @@
+/** The readings (named values of a run) that lessons can use, each with its subject and unit. */
+import { INVARIANTS } from '../measure/invariants.ts';
+import type { Scenario } from '../scenario/types.ts';
+
+/** `held` is the unit of the key's value, such as rupees for a wallet. */
+export type ReadingUnit = 'outcome' | 'held' | 'count' | 'percent' | 'ms' | 'truth';
+
+export const LESSON_READINGS = {
+  says: { of: 'client', unit: 'outcome' },
+  sees: { of: 'client', unit: 'held' },
+  told: { of: 'client', unit: 'held' },
+  taken: { of: 'client', unit: 'held' },
+  waitedMs: { of: 'client', unit: 'ms' },
+  shows: { of: 'host', unit: 'held' },
+  missed: { of: 'host', unit: 'count' },
+  answered: { of: 'site', unit: 'percent' },
+  sold: { of: 'site', unit: 'count' },
+  largestSide: { of: 'run', unit: 'count' },
+  deciding: { of: 'run', unit: 'count' },
+  contradictions: { of: 'run', unit: 'count' },
+  stale: { of: 'run', unit: 'count' },
+  oldestMs: { of: 'run', unit: 'ms' },
+  lost: { of: 'run', unit: 'count' },
+  lostToClock: { of: 'run', unit: 'count' },
+  agree: { of: 'run', unit: 'truth' },
+  paid: { of: 'run', unit: 'count' },
+  waiting: { of: 'run', unit: 'count' },
+  placesSelling: { of: 'run', unit: 'count' },
+  oversold: { of: 'run', unit: 'count' },
+  'write.p50Ms': { of: 'run', unit: 'ms' },
+  'read.p50Ms': { of: 'run', unit: 'ms' },
+  dearerMs: { of: 'run', unit: 'ms' },
+  faultless: { of: 'run', unit: 'count' },
+  broken: { of: 'promise', unit: 'count' },
+} as const satisfies Record<string, { readonly of: string; readonly unit: ReadingUnit }>;
+
+export type ReadingKind = keyof typeof LESSON_READINGS;
+
+export interface LessonReading {
+  readonly kind: ReadingKind;
+  /** Id of the client, host, site or invariant; '' for a reading of the whole run. */
+  readonly subject: string;
+  /** True if the reading is taken from the previous run (prefix `before.`). */
+  readonly before: boolean;
+}
+
+const BEFORE = 'before.';
+const isKind = (name: string): name is ReadingKind => Object.hasOwn(LESSON_READINGS, name);
+
+/** Parses a reading's name. Returns null if there is no such reading. */
+export function readingOf(name: string): LessonReading | null {
+  const before = name.startsWith(BEFORE);
+  const own = before ? name.slice(BEFORE.length) : name;
+  if (isKind(own))
+    return LESSON_READINGS[own].of === 'run' ? { kind: own, subject: '', before } : null;
+  const [first = '', second = '', ...more] = own.split('.');
+  if (more.length > 0) return null;
+  if (first === 'broken') return { kind: first, subject: second, before };
+  const isOwned = isKind(second) && !['run', 'promise'].includes(LESSON_READINGS[second].of);
+  return isOwned ? { kind: second, subject: first, before } : null;
+}
+
+/** True if the reading's subject exists in the scenario. */
+export function isReadable({ kind, subject }: LessonReading, scenario: Scenario): boolean {
+  const { of } = LESSON_READINGS[kind];
+  if (of === 'run') return true;
+  if (of === 'promise') return INVARIANTS.some((name) => name === subject);
+  return scenario[`${of}s`].some(({ id }) => id === subject);
+}

@@ -1,0 +1,59 @@
+/** Records the service-to-service calls made for each client operation, with times, attempts and replies. */
+import { ByOperation } from '../history/by-operation.ts';
+import type { Observer, Slot } from '../kernel/ports.ts';
+import type { Micros, OperationId } from '../model.ts';
+
+export interface ServiceCallHop {
+  readonly call: OperationId;
+  readonly service: string;
+  readonly act: string;
+  /** Time of the first attempt. */
+  readonly askedAt: Micros;
+  readonly attempts: number;
+  /** When the call first timed out; null if it never did. */
+  readonly silentAt: Micros | null;
+  /** The first reply that a leader received; null if there is none yet. */
+  readonly answer: { readonly yes: boolean; readonly at: Micros } | null;
+}
+
+/** Structural copy of the type of a leader's `called` and `call-returned` notes. */
+interface CallNote {
+  readonly kind: string;
+  readonly id: OperationId;
+  readonly call: OperationId;
+  readonly callee: string;
+  readonly act: string;
+  readonly answer?: string;
+}
+
+export class CallPaths implements Observer {
+  private hops = new ByOperation<readonly ServiceCallHop[]>();
+
+  /** Returns an operation's calls in the order in which they were made. */
+  of(operation: OperationId): readonly ServiceCallHop[] {
+    return this.hops.get(operation) ?? [];
+  }
+
+  noted(now: Micros, _slot: Slot, note: { readonly kind: string }): void {
+    if (note.kind !== 'called' && note.kind !== 'call-returned') return;
+    const { id, call, callee: service, act, answer } = note as CallNote;
+    const path = this.of(id);
+    const place = path.findIndex((hop) => hop.call === call);
+    const first = { call, service, act, askedAt: now, attempts: 0, silentAt: null, answer: null };
+    const hop = after(path[place] ?? first, answer, now);
+    this.hops.set(id, place < 0 ? [...path, hop] : path.with(place, hop));
+  }
+
+  clone(): CallPaths {
+    const copy = new CallPaths();
+    copy.hops = this.hops.clone();
+    return copy;
+  }
+}
+
+/** Updates a hop with a reply or timeout, or with another attempt if `answer` is undefined. */
+function after(hop: ServiceCallHop, answer: string | undefined, now: Micros): ServiceCallHop {
+  if (answer === undefined) return { ...hop, attempts: hop.attempts + 1 };
+  if (answer === 'silent') return { ...hop, silentAt: hop.silentAt ?? now };
+  return { ...hop, answer: hop.answer ?? { yes: answer === 'yes', at: now } };
+}

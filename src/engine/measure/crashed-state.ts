@@ -1,0 +1,53 @@
+/** Tracks the versions that replicas held when they crashed, and which of them did not survive on disk. */
+import { ByOperation } from '../history/by-operation.ts';
+import type { Slot } from '../kernel/ports.ts';
+import { INITIAL } from '../model.ts';
+import type { Key, VersionId } from '../model.ts';
+import type { Ancestry } from './ancestry.ts';
+
+type Held = ReadonlyMap<Key, VersionId>;
+
+const NOTHING: Held = new Map();
+const NO_SLOTS: readonly Slot[] = [];
+
+export class CrashedState {
+  /** By slot: the versions held at the crash, while the replica is down. */
+  private heldAtCrash: Held[] = [];
+  /** By version: the replicas that lost it in a crash. */
+  private forgotten = new ByOperation<readonly Slot[]>();
+
+  clone(): CrashedState {
+    const copy = new CrashedState();
+    copy.heldAtCrash = this.heldAtCrash.slice();
+    copy.forgotten = this.forgotten.clone();
+    return copy;
+  }
+
+  crashed(slot: Slot, had: Held): void {
+    this.heldAtCrash[slot] = had;
+  }
+
+  /** Records the versions lost in the crash: those that the recovered state `has` does not descend from. */
+  restarted(slot: Slot, has: Held, ancestry: Ancestry): void {
+    const had = this.heldAtCrash[slot] ?? NOTHING;
+    this.heldAtCrash[slot] = NOTHING;
+    for (const [key, version] of had) {
+      const recovered = has.get(key) ?? INITIAL;
+      const ahead = [version];
+      for (let v = ahead.pop(); v !== undefined; v = ahead.pop()) {
+        if (this.hasForgotten(slot, v) || ancestry.isAncestor(v, recovered)) continue;
+        this.forgotten.set(v, [...(this.forgotten.get(v) ?? NO_SLOTS), slot]);
+        ahead.push(...ancestry.parentsOf(v));
+      }
+    }
+  }
+
+  hasForgotten(slot: Slot, version: VersionId): boolean {
+    return this.forgotten.get(version)?.includes(slot) === true;
+  }
+
+  /** The versions of `key` that may be on the disks of replicas that are down. */
+  versionsOnCrashed(key: Key): VersionId[] {
+    return this.heldAtCrash.flatMap((had) => had.get(key) ?? []);
+  }
+}

@@ -1,0 +1,112 @@
+/**
+ * Checks CRDT replica state for strong eventual consistency (Shapiro et al. 2011): replicas that merged the same
+ * updates show the same value, even when partitioned. Also measures how far a stock fell below zero.
+ */
+import { hashText32 } from '../causality/hash.ts';
+import type { ReplicaView, Slot } from '../kernel/ports.ts';
+import type { Key, Micros } from '../model.ts';
+import type { World } from './world.ts';
+
+/** Two replicas that merged the same updates but showed different values. */
+export interface CrdtMismatch {
+  readonly at: Micros;
+  readonly service: string;
+  readonly key: Key;
+  readonly slots: readonly [Slot, Slot];
+}
+
+/** Measures of CRDT keys, present if the scenario has any. */
+export interface CrdtMeasures {
+  /** The first case of two replicas with the same updates and different values. */
+  readonly unlike: CrdtMismatch | null;
+  /** How often a replica reached a set of updates that another had had, allowing a comparison. */
+  readonly compared: number;
+  /** The sum over all stocks of their worst shortfall below zero. */
+  readonly belowZero: number;
+}
+
+/** Hash of the value that a replica showed for a given set of updates. */
+interface Observation {
+  readonly shown: number;
+  readonly slot: Slot;
+}
+
+/** Older observations are evicted: replicas reach the same state within seconds of each other. */
+const MAX_OBSERVATIONS = 4096;
+
+export class CrdtConsistencyMeter {
+  private readonly world: World;
+  private observations = new Map<string, Observation>();
+  private least = new Map<string, number>();
+  /** Number of comparisons between replicas, keyed by "service/key". */
+  private compared = new Map<string, number>();
+  /** By slot: the applied log index at the last check. */
+  private readonly applied: number[] = [];
+  /** The first mismatch on any key. */
+  unlike: CrdtMismatch | null = null;
+
+  constructor(world: World) {
+    this.world = world;
+  }
+
+  clone(): CrdtConsistencyMeter {
+    const copy = new CrdtConsistencyMeter(this.world);
+    copy.observations = new Map(this.observations);
+    copy.least = new Map(this.least);
+    copy.compared = new Map(this.compared);
+    copy.unlike = this.unlike;
+    return copy;
+  }
+
+  /** Returns the measures over the keys that `has` accepts (default: all). */
+  measures(has: (service: string, key: Key) => boolean = () => true): CrdtMeasures {
+    const { unlike } = this;
+    const sum = (numbers: ReadonlyMap<string, number>): number =>
+      this.world.services
+        .flatMap(({ name, keys }) =>
+          keys.filter((key) => has(name, key)).map((key) => numbers.get(`${name}/${key}`) ?? 0),
+        )
+        .reduce((all, each) => all + each, 0);
+    return {
+      unlike: unlike && has(unlike.service, unlike.key) ? unlike : null,
+      belowZero: 0 - sum(this.least),
+      compared: sum(this.compared),
+    };
+  }
+
+  stepped(now: Micros, slot: Slot, { protocol, state }: ReplicaView): void {
+    if (!state) return;
+    // Most Raft steps are heartbeats that change no key, so skip them.
+    const applied = protocol.agreesBy === 'log' ? protocol.facts(state).lastApplied : 0;
+    if (applied > 0 && applied === this.applied[slot]) return;
+    this.applied[slot] = applied;
+    const { name: service, keys } = this.world.services[this.world.slots[slot]!.service]!;
+    for (const key of protocol.changed?.(state) ?? keys) {
+      if (!this.world.merges?.(service, key)) continue;
+      const value = protocol.held(state, key);
+      const name = `${service}/${key}`;
+      this.least.set(name, Math.min(this.least.get(name) ?? 0, value.data ?? 0));
+      // Values without a `mark` come from a log, whose total order is checked separately.
+      if (value.mark === undefined || this.unlike) continue;
+      const shown = hashText32(this.world.shows!(service, key, value));
+      // Key by the version vector rather than by `mark`, a hash that may collide within a run.
+      const { merged } = protocol.versions(state).find((version) => version.key === key)!;
+      const knowing = `${name}/${merged!.join()}`;
+      const known = this.observations.get(knowing);
+      if (!known) {
+        this.remember(knowing, { shown, slot });
+        continue;
+      }
+      if (known.slot !== slot) this.compared.set(name, (this.compared.get(name) ?? 0) + 1);
+      if (known.shown !== shown) {
+        this.unlike = { at: now, service, key, slots: [known.slot, slot] };
+      }
+    }
+  }
+
+  private remember(name: string, observation: Observation): void {
+    this.observations.set(name, observation);
+    if (this.observations.size > MAX_OBSERVATIONS)
+      this.observations.delete(this.observations.keys().next().value!);
+  }
+}

@@ -1,0 +1,43 @@
+/** Records which links were cut when, for finding the causes of violations. */
+import type { Slot } from '../kernel/ports.ts';
+import type { Micros } from '../model.ts';
+import type { World } from './world.ts';
+
+/** A period with a fixed set of cut links. It ends when the next one begins. */
+interface CutInterval {
+  readonly since: Micros;
+  /** The connected component of each site. */
+  readonly labels: readonly number[];
+  readonly cut: readonly number[];
+}
+
+export class CutIntervals {
+  private readonly world: World;
+  /** Immutable, so clones share it. */
+  private list: readonly CutInterval[];
+
+  constructor(world: World, list: readonly CutInterval[] = []) {
+    this.world = world;
+    this.list = list;
+  }
+
+  /** Called when the set of cut links changes. */
+  began(since: Micros, labels: readonly number[], cut: ReadonlySet<number>): void {
+    this.list = [...this.list, { since, labels, cut: [...cut] }];
+  }
+
+  /** Returns the first interval overlapping [`from`, `to`] in which the replicas were partitioned. */
+  apart(a: Slot, b: Slot, from: Micros, to: Micros): CutInterval | undefined {
+    const [here, there] = [this.world.slots[a]!.site, this.world.slots[b]!.site];
+    return this.list.find(
+      ({ since, labels }, i) =>
+        since <= to &&
+        (this.list[i + 1]?.since ?? Infinity) >= from &&
+        labels[here] !== labels[there],
+    );
+  }
+
+  clone(): CutIntervals {
+    return new CutIntervals(this.world, this.list);
+  }
+}

@@ -1,0 +1,61 @@
+/** Records when host pairs were blocked or held and hosts were paused, for finding the causes of violations. */
+import type { Micros } from '../model.ts';
+
+export interface FaultInterval {
+  readonly what: 'block' | 'hold' | 'pause';
+  /** Host indices. For a pause, `to` is -1. */
+  readonly from: number;
+  readonly to: number;
+  readonly since: Micros;
+  /** Infinity while the fault lasts. */
+  readonly until: Micros;
+}
+
+export class FaultIntervals {
+  /** Immutable, so clones share it. */
+  private list: readonly FaultInterval[];
+
+  constructor(list: readonly FaultInterval[] = []) {
+    this.list = list;
+  }
+
+  /** Opens an interval unless it is already open: each replica on a host reports the same pause. */
+  began(what: FaultInterval['what'], from: number, to: number, since: Micros): void {
+    if (this.list.some((each) => isOpen(each, what, from, to))) return;
+    this.list = [...this.list, { what, from, to, since, until: Infinity }];
+  }
+
+  ended(what: FaultInterval['what'], from: number, to: number, until: Micros): void {
+    this.list = this.list.map((each) => (isOpen(each, what, from, to) ? { ...each, until } : each));
+  }
+
+  /** Finds a fault between two hosts, in either direction, that overlaps [`since`, `until`]. */
+  between(
+    what: FaultInterval['what'],
+    a: number,
+    b: number,
+    since: Micros,
+    until: Micros,
+  ): FaultInterval | undefined {
+    return this.list.find(
+      (each) =>
+        each.what === what &&
+        ((each.from === a && each.to === b) || (each.from === b && each.to === a)) &&
+        each.since <= until &&
+        each.until >= since,
+    );
+  }
+
+  clone(): FaultIntervals {
+    return new FaultIntervals(this.list);
+  }
+}
+
+function isOpen(
+  each: FaultInterval,
+  what: FaultInterval['what'],
+  from: number,
+  to: number,
+): boolean {
+  return each.what === what && each.from === from && each.to === to && each.until === Infinity;
+}

@@ -1,0 +1,140 @@
+/** Measures for a subset of one service's keys, recomputed from the history. */
+import type { OperationRecord } from '../history/history.ts';
+import type { Key, Micros, OperationId } from '../model.ts';
+import { isServed } from './availability.ts';
+import { agree } from './convergence.ts';
+import { divergence, hintsWaiting } from './divergence.ts';
+import { MAX_LISTED_STALE_READS } from './traffic-meter.ts';
+import { FRESHNESS_WINDOW } from './freshness.ts';
+import { nearestRankQuantile } from './latency.ts';
+import { MARK } from './measures.ts';
+import type { Availability, LatencySummary, Measures } from './measures.ts';
+import type { Measurer } from './measurer.ts';
+import { subsetSeries } from './series.ts';
+import type { World } from './world.ts';
+
+export interface KeySubset {
+  readonly service: string;
+  readonly has: (key: Key) => boolean;
+  /** True if payments made through other services, on keys prefixed with this service, count too. */
+  readonly hasFrontServices?: boolean;
+  /** @deprecated Like `hasFrontServices`, and adds a `bill` to the measures. */
+  readonly isBilled?: boolean;
+}
+
+const isIn = (
+  { service, has, isBilled = false, hasFrontServices = isBilled }: KeySubset,
+  { op, service: asked }: OperationRecord,
+): boolean =>
+  (asked === service || (hasFrontServices && op.key.startsWith(`${service}:`))) && has(op.key);
+
+/** Restricts the world to the subset's keys, keeping service indices unchanged. */
+const worldOf = (world: World, { service, has }: KeySubset): World => ({
+  ...world,
+  services: world.services.map((each) => ({
+    ...each,
+    keys: each.name === service ? each.keys.filter(has) : [],
+  })),
+});
+
+/** Returns the measures for a subset of keys. Messages, samples and convergence stay run-wide. */
+export function measureKeySubset(measurer: Measurer, now: Micros, part: KeySubset): Measures {
+  const all = measurer.measures(now);
+  const watched = measurer.attached();
+  const { history } = watched;
+  const { merges } = measurer.world;
+  const world = worldOf(measurer.world, part);
+  const marks: number[] = [];
+  const own = history.records.filter((one, at) => {
+    const isOwn = isIn(part, one);
+    if (isOwn) marks.push(all.marks[at]!);
+    return isOwn;
+  });
+  const has = (mark: keyof typeof MARK) => (_: unknown, at: number) =>
+    (marks[at]! & MARK[mark]) > 0;
+  const closed = own.filter(({ outcome }) => outcome !== null);
+  const stale = own
+    .filter(has('stale'))
+    .map(({ id }) => ({ read: id, ...measurer.staleness(id)! }));
+  const recentReads = own.filter(
+    (one) =>
+      hasReadResult(one) &&
+      one.finishedAt > now - FRESHNESS_WINDOW &&
+      // Staleness is not defined for CRDTs.
+      merges?.(one.service, one.op.key) !== true,
+  );
+  const concerns = (id: OperationId): boolean => {
+    const operation = history.operation(id);
+    return operation !== undefined && isIn(part, operation);
+  };
+  const violations = all.violations.filter(({ blame }) => concerns(blame));
+  const since = violations.filter(({ inherited, time }) => !inherited && time >= all.epoch.since);
+  const judged = (verdict: Measures['verdict'], found: readonly unknown[]): Measures['verdict'] =>
+    found.length > 0 ? 'violated' : verdict === 'violated' ? 'ok' : verdict;
+  const ended = (outcome: OperationRecord['outcome']): number =>
+    own.filter((one) => one.outcome === outcome).length;
+  return {
+    ...all,
+    operations: {
+      invoked: own.length,
+      ok: ended('ok'),
+      declined: ended('declined'),
+      failed: ended('failed'),
+      unknown: ended('unknown') + ended(null),
+    },
+    byPlace: all.byPlace.map((_, place) => countOf(closed.filter((one) => one.place === place))),
+    ...subsetSeries(measurer.world, all.periods, closed, violations),
+    formal: {
+      total: countOf(own.filter(has('total'))),
+      sticky: countOf(own.filter(has('sticky'))),
+      majority: countOf(own.filter(has('majority'))),
+    },
+    verdict: judged(all.verdict, violations),
+    underRule: judged(
+      all.underRule,
+      violations.filter(({ inherited }) => !inherited),
+    ),
+    violations,
+    epoch: { ...all.epoch, verdict: judged(all.epoch.verdict, since), violations: since.length },
+    staleReads: stale.length,
+    stale: {
+      reads: stale.length,
+      worstK: stale.reduce((worst, { k }) => Math.max(worst, k), 0),
+      worstT: stale.reduce((worst, { t }) => Math.max(worst, t), 0),
+      latest: stale.slice(-MAX_LISTED_STALE_READS),
+    },
+    latency: { read: latencyOf(own, true), write: latencyOf(own, false) },
+    freshness: {
+      fresh: recentReads.filter(({ id }) => measurer.staleness(id) === undefined).length,
+      reads: recentReads.length,
+    },
+    divergence: divergence(world, watched),
+    hints: hintsWaiting(
+      world,
+      watched,
+      (service, key) => service === part.service && part.has(key),
+    ),
+    agree: agree(world, watched),
+    lostWrites: all.lostWrites.filter(({ version }) => concerns(version)),
+    ...measurer.merged((service, key) => service === part.service && part.has(key)),
+    marks: Uint8Array.from(marks),
+  };
+}
+
+const countOf = (closed: readonly OperationRecord[]): Availability => ({
+  answered: closed.filter(isServed).length,
+  closed: closed.length,
+});
+
+/** True if staleness applies: a successful read, or a declined payment, which also reports a value. */
+const hasReadResult = ({ op, outcome, seen }: OperationRecord): boolean =>
+  seen !== undefined && (outcome === 'declined' || (outcome === 'ok' && op.f === 'read'));
+
+function latencyOf(own: readonly OperationRecord[], reads: boolean): LatencySummary {
+  const took = Float64Array.from(
+    own.filter(({ op, outcome }) => outcome === 'ok' && (op.f === 'read') === reads),
+    ({ invokedAt, finishedAt }) => finishedAt - invokedAt,
+  ).sort();
+  const of = (share: number): number | null => nearestRankQuantile(took, share);
+  return { count: took.length, p50: of(0.5), p90: of(0.9), p99: of(0.99), max: of(1) };
+}

@@ -1,0 +1,240 @@
+/**
+ * Tracks missed and lost writes and their causes, for services that run Dynamo or have switched mode. Raft's own
+ * invariants cover Raft, so a Raft-only page does not load this module.
+ */
+import type { Violation } from '../checker/verdict.ts';
+import type { Growing } from '../history/chunked-list.ts';
+import type { OperationRecord } from '../history/history.ts';
+import type { HostPair, PairFault } from '../kernel/pairs.ts';
+import type { Flight, ReplicaView, Slot } from '../kernel/ports.ts';
+import type {
+  AgreesBy,
+  Input,
+  Key,
+  Micros,
+  OperationId,
+  ProtocolTypes,
+  Request,
+  VersionId,
+} from '../model.ts';
+import { Propagation } from './propagation.ts';
+import { Causes } from './causes.ts';
+import { LostWrites } from './lost-writes.ts';
+import type { LostWrite, ViolationCause } from './measures.ts';
+import type { Stamps } from './stamps.ts';
+import type { LiveRunState, World } from './world.ts';
+
+/** The fields of a replica's note that may name versions or an operation. */
+export interface VersionNote {
+  readonly kind: string;
+  readonly id?: unknown;
+  readonly version?: unknown;
+  readonly owner?: unknown;
+  readonly versions?: unknown;
+}
+
+export class MissedWrites {
+  private readonly world: World;
+  private propagation = new Propagation();
+  private causes: Causes;
+  private lostWrites: LostWrites;
+  /** The version-carrying message just delivered, until its replica has processed it. */
+  private arriving: Flight | null = null;
+  /** Indices of the services that have switched protocol. */
+  private switchedOver: ReadonlySet<number> = new Set();
+
+  constructor(world: World) {
+    this.world = world;
+    this.causes = new Causes(world);
+    this.lostWrites = new LostWrites(world);
+  }
+
+  clone(): MissedWrites {
+    const copy = new MissedWrites(this.world);
+    copy.propagation = this.propagation.clone();
+    copy.causes = this.causes.clone();
+    copy.lostWrites = this.lostWrites.clone();
+    copy.arriving = this.arriving;
+    copy.switchedOver = this.switchedOver;
+    return copy;
+  }
+
+  /** True once any service can miss a write. Until then, operations and messages need not be reported. */
+  get isConcerned(): boolean {
+    return this.world.services.some((_, service) => this.mayMiss(service));
+  }
+
+  get lost(): Growing<LostWrite> {
+    return this.lostWrites.list;
+  }
+
+  get stamps(): Stamps {
+    return this.lostWrites.stamps;
+  }
+
+  /** Compares versions by server timestamp: negative if `a` is older, undefined if either is unknown. */
+  orderOf(a: VersionId, b: VersionId): number | undefined {
+    const first = this.stamps.get(a);
+    const second = this.stamps.get(b);
+    return first && second && (first[0] - second[0] || first[1] - second[1]);
+  }
+
+  causeOf(violation: Violation, { history }: LiveRunState): ViolationCause {
+    return this.causes.of(violation, history, this.propagation, (a, b) => this.orderOf(a, b));
+  }
+
+  began(record: OperationRecord): void {
+    this.lostWrites.began(record);
+  }
+
+  finished(record: OperationRecord): void {
+    this.lostWrites.finished(record);
+  }
+
+  sent(flight: Flight): void {
+    if (flight.carries.length > 0 && this.mayMiss(flight.service)) this.propagation.sent(flight);
+  }
+
+  delivered(flight: Flight): void {
+    if (flight.carries.length > 0) this.arriving = flight;
+  }
+
+  died(flight: Flight, watched: LiveRunState): void {
+    if (!this.mayMiss(flight.service)) return;
+    this.propagation.died(flight);
+    this.ended(flight.death!.at, flight.carries, watched);
+  }
+
+  waiting(now: Micros, flight: Flight, why: 'held' | 'paused'): void {
+    if (this.mayMiss(flight.service)) this.propagation.waiting(flight, why, now);
+  }
+
+  /** Called when a replica receives a request. `reached`: the replicas that it can reach now. */
+  invoked(
+    now: Micros,
+    slot: Slot,
+    request: Request,
+    { replicas }: LiveRunState,
+    reached: readonly ReplicaView[],
+  ): void {
+    const { state, protocol, service } = replicas[slot]!;
+    if (!state || !this.mayMiss(service)) return;
+    // Only writes create versions to track.
+    if (request.op.f === 'read') return;
+    const keeps = protocol.responsible(state, request.op.key);
+    this.causes.invoked(request.id, { slot, at: now, keeps });
+    // Under Raft a write's parent is decided later, by the log.
+    if (protocol.agreesBy === 'log') return;
+    const { key, f } = request.op;
+    // A coordinator that does not store the key forwards a blind write, replacing the owners' versions.
+    const others = f === 'write' ? reached.filter((view) => isResponsibleFor(view, key)) : [];
+    const there = keeps ? [replicas[slot]!] : others;
+    this.lostWrites.invoked(request, there);
+  }
+
+  stepped(now: Micros, slot: Slot, input: Input<ProtocolTypes>, watched: LiveRunState): void {
+    const { protocol, state, service } = watched.replicas[slot]!;
+    if (this.mayMiss(service)) {
+      if (input.kind === 'deliver' && this.arriving?.to === slot) {
+        this.land(now, slot, this.arriving, watched);
+      }
+      const changed = input.kind === 'started' || !state ? null : protocol.changed?.(state);
+      // Skip the common case of a step that changed no key.
+      if (changed?.length !== 0) {
+        const newborn = this.lostWrites.stepped(slot, watched, changed ?? null);
+        for (let i = 0; i < newborn.length; i++) this.causes.appeared(newborn[i]!, now);
+      }
+    }
+    this.arriving = null;
+    this.settle(now, watched);
+  }
+
+  responded(now: Micros, slot: Slot, id: OperationId): void {
+    if (this.mayMiss(this.world.slots[slot]!.service)) this.causes.responded(id, now);
+  }
+
+  noted(now: Micros, slot: Slot, note: VersionNote, watched: LiveRunState): void {
+    const { kind } = note;
+    if (kind === 'leased-read') this.causes.leases.trusted(slot, note.id as OperationId, watched);
+    if (kind === 'local-read') this.causes.localReads.answered(note.id as OperationId, slot, now);
+    // A handoff is noted only after the step that deleted the hints, so recheck them now.
+    if (kind === 'hint-handed-off') this.ended(now, note.versions as readonly VersionId[], watched);
+    if (kind !== 'no-hint' && kind !== 'hint-stored') return;
+    const version = note.version as VersionId;
+    if (kind === 'no-hint') {
+      const { service } = this.world.slots[slot]!;
+      this.causes.notHinted(version, this.world.services[service]!.slots[note.owner as number]!);
+    } else if (this.lostWrites.hinted(slot, version, watched)) {
+      this.causes.appeared(version, now);
+    }
+  }
+
+  crashed(now: Micros, slot: Slot, watched: LiveRunState): void {
+    this.causes.crashed(slot, now);
+    this.lostWrites.crashed(slot, watched.history);
+    this.settle(now, watched);
+  }
+
+  restarted(now: Micros, slot: Slot, watched: LiveRunState): void {
+    this.causes.restarted(slot, now);
+    this.lostWrites.restarted(slot, watched);
+    this.settle(now, watched);
+  }
+
+  /** Called on a mode switch, which carries over, supersedes or loses each acknowledged write. */
+  switched(now: Micros, service: number, agreesBy: AgreesBy, watched: LiveRunState): void {
+    this.switchedOver = new Set([...this.switchedOver, service]);
+    this.causes.switched(service);
+    this.lostWrites.switched(now, service, agreesBy, watched);
+    this.settle(now, watched);
+  }
+
+  /** Called when the set of cut links changes. `labels`: the connected component of each site. */
+  cutChanged(now: Micros, labels: readonly number[], cut: ReadonlySet<number>): void {
+    this.causes.cutChanged(now, labels, cut);
+  }
+
+  pairChanged(now: Micros, fault: PairFault, pair: HostPair, on: boolean): void {
+    this.causes.pairChanged(now, fault, pair, on);
+  }
+
+  paused(now: Micros, slot: Slot): void {
+    this.causes.paused(slot, now);
+  }
+
+  resumed(now: Micros, slot: Slot): void {
+    this.causes.resumed(slot, now);
+  }
+
+  private mayMiss(service: number): boolean {
+    return this.world.services[service]!.agreesBy === 'versions' || this.switchedOver.has(service);
+  }
+
+  /** After a message is processed, records whether the versions it carried won at the destination. */
+  private land(now: Micros, slot: Slot, flight: Flight, { replicas, history }: LiveRunState): void {
+    const { state, protocol } = replicas[slot]!;
+    this.lostWrites.ended(flight.carries, history);
+    if (!state) return;
+    for (let i = 0; i < flight.carries.length; i++) {
+      const version = flight.carries[i]!;
+      const key = history.operation(version)?.op.key;
+      if (key === undefined) continue;
+      // A fallback replica always stores the hint, so the version counts as accepted.
+      const held = protocol.responsible(state, key) ? protocol.held(state, key).id : version;
+      this.propagation.arrived(flight, version, now, held);
+    }
+  }
+
+  /** Called when messages or hints that carried these versions are gone. */
+  private ended(now: Micros, versions: readonly VersionId[], watched: LiveRunState): void {
+    this.lostWrites.ended(versions, watched.history);
+    this.settle(now, watched);
+  }
+
+  private settle(now: Micros, watched: LiveRunState): void {
+    this.lostWrites.settle(now, watched, this.propagation, this.causes);
+  }
+}
+
+const isResponsibleFor = ({ state, protocol }: ReplicaView, key: Key): boolean =>
+  state !== undefined && protocol.responsible(state, key);

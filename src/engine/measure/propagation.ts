@@ -1,0 +1,222 @@
+/**
+ * Records the messages that carried each version and the outcome of each, as evidence for the cause of a
+ * violation. Records are copy-on-write between clones.
+ */
+import { ByOperation } from '../history/by-operation.ts';
+import type { LossReason, Flight, Slot } from '../kernel/ports.ts';
+import { clientOf, operationId, ordinalOf, unboxed } from '../model.ts';
+import type { Micros, VersionId } from '../model.ts';
+
+/** `arrived`: processed at the destination. `beaten`: processed, but the replica kept another version. */
+export type CarrierFate = 'flying' | 'arrived' | 'beaten' | LossReason;
+
+/** A message's wait at its destination, until a held pair of hosts is released or the host resumes. */
+export interface Wait {
+  readonly why: 'held' | 'paused';
+  readonly since: Micros;
+}
+
+export interface Carrier {
+  readonly flight: number;
+  readonly from: Slot;
+  readonly to: Slot;
+  readonly sentAt: Micros;
+  /** Scheduled arrival time, even if the message was dropped. */
+  readonly dueAt: Micros;
+  fate: CarrierFate;
+  at: Micros;
+  /** Index of the link on which the message was dropped, or -1. */
+  fibre: number;
+  /** The version that the receiver kept instead, if any. */
+  beatenBy: VersionId | null;
+  /** Set if the message had to wait at its destination. */
+  waits: Wait | null;
+}
+
+/** The mutable, unpacked record of the messages that carry a version. */
+interface Carried {
+  /** Copy-on-write token of the instance that may mutate this record. Others must copy it first. */
+  readonly pen: object;
+  readonly carriers: Carrier[];
+}
+
+/**
+ * Compact form, a tenth of the size, for the usual case in which all messages arrived on time. Per message: both
+ * ends and the flags in one integer, `dueAt`, then the fields that the flags add.
+ */
+type Packed = readonly number[];
+/** Flag: `flight` and `sentAt` follow. Otherwise they are the previous id + 1 and the same time. */
+const HAS_ID_AND_TIME = 1;
+/** Flag: the winning version's client and ordinal follow (its id is too big for a small integer). */
+const BEATEN = 2;
+const FLAGS = 4;
+/** Upper bound on the number of replicas. */
+const SLOT_LIMIT = 2 ** 12;
+
+const isPlain = ({ fate, at, dueAt, waits }: Carrier): boolean =>
+  (fate === 'arrived' || fate === 'beaten') && at === dueAt && waits === null;
+
+function pack(carriers: readonly Carrier[]): Packed {
+  const numbers: number[] = [];
+  let last: Carrier | undefined;
+  for (const carrier of carriers) {
+    const { flight, from, to, sentAt, dueAt, beatenBy } = carrier;
+    const isApart = last?.flight !== flight - 1 || last.sentAt !== sentAt;
+    const flags = (isApart ? HAS_ID_AND_TIME : 0) + (beatenBy === null ? 0 : BEATEN);
+    // A single float element would double the size of the whole array.
+    numbers.push(unboxed((from * SLOT_LIMIT + to) * FLAGS + flags), unboxed(dueAt));
+    if (isApart) numbers.push(unboxed(flight), unboxed(sentAt));
+    if (beatenBy !== null) numbers.push(unboxed(clientOf(beatenBy)), unboxed(ordinalOf(beatenBy)));
+    last = carrier;
+  }
+  // Copy to drop the spare capacity that `push` leaves.
+  return numbers.slice();
+}
+
+function unpack(numbers: Packed): Carrier[] {
+  const carriers: Carrier[] = [];
+  let [id, sentAt] = [0, 0];
+  for (let i = 0; i < numbers.length;) {
+    const [head, dueAt] = [numbers[i++]!, numbers[i++]!];
+    const ends = Math.floor(head / FLAGS);
+    if (head & HAS_ID_AND_TIME) [id, sentAt] = [numbers[i++]!, numbers[i++]!];
+    else id++;
+    const carrier = carrierOf({
+      id,
+      from: Math.floor(ends / SLOT_LIMIT),
+      to: ends % SLOT_LIMIT,
+      sentAt,
+      dueAt,
+    });
+    carrier.fate = head & BEATEN ? 'beaten' : 'arrived';
+    carrier.at = dueAt;
+    if (head & BEATEN) carrier.beatenBy = operationId(numbers[i++]!, numbers[i++]!);
+    carriers.push(carrier);
+  }
+  return carriers;
+}
+
+/** Messages remembered per version and destination: the first ones and the latest. */
+const REPEATS = 3;
+
+export class Propagation {
+  private carriers = new ByOperation<Carried | Packed>();
+  private owner = {};
+  /** Time of the latest random packet loss, keyed by "from/to". */
+  private losses = new Map<string, Micros>();
+
+  of(version: VersionId): readonly Carrier[] {
+    const known = this.carriers.get(version) ?? [];
+    return 'pen' in known ? known.carriers : unpack(known);
+  }
+
+  /** True if the latest loss in either direction between two replicas was in [`from`, `to`]. */
+  lostBetween(a: Slot, b: Slot, from: Micros, to: Micros): boolean {
+    return [`${a}/${b}`, `${b}/${a}`].some((pair) => {
+      const at = this.losses.get(pair);
+      return at !== undefined && at >= from && at <= to;
+    });
+  }
+
+  sent(flight: Flight): void {
+    if (flight.from < 0 || flight.to < 0) return;
+    for (let i = 0; i < flight.carries.length; i++) {
+      const { carriers } = this.writable(flight.carries[i]!);
+      dropRepeat(carriers, flight.to);
+      carriers.push(carrierOf(flight));
+    }
+  }
+
+  /** Records that the destination processed the message and now holds version `held` of the key. */
+  arrived(flight: Flight, version: VersionId, at: Micros, held: VersionId): void {
+    const { carriers } = this.writable(version);
+    const carrier = latestOf(carriers, flight.id);
+    if (!carrier) return;
+    carrier.fate = held === version ? 'arrived' : 'beaten';
+    carrier.at = at;
+    carrier.beatenBy = held === version ? null : held;
+    if (carriers.every(isPlain)) this.carriers.set(version, pack(carriers));
+  }
+
+  /** Records that a message is waiting at its destination. A second wait keeps the first start time. */
+  waiting(flight: Flight, why: Wait['why'], now: Micros): void {
+    for (const version of flight.carries) {
+      const carrier = this.carrier(version, flight);
+      if (carrier) carrier.waits = { why, since: carrier.waits?.since ?? now };
+    }
+  }
+
+  died(flight: Flight): void {
+    const { death } = flight;
+    if (!death) throw new Error(`flight ${flight.id} died of nothing`);
+    const { why: fate, at, fibre } = death;
+    if (fate === 'loss') this.losses.set(`${flight.from}/${flight.to}`, at);
+    for (const version of flight.carries) {
+      const carrier = this.carrier(version, flight);
+      if (carrier) Object.assign(carrier, { fate, at, fibre });
+    }
+  }
+
+  clone(): Propagation {
+    const copy = new Propagation();
+    copy.carriers = this.carriers.clone();
+    this.owner = {};
+    copy.losses = new Map(this.losses);
+    return copy;
+  }
+
+  /** Returns the mutable record of this message. */
+  private carrier(version: VersionId, { id }: Flight): Carrier | undefined {
+    return latestOf(this.writable(version).carriers, id);
+  }
+
+  private writable(version: VersionId): Carried {
+    const { owner: pen } = this;
+    const known = this.carriers.get(version);
+    if (known && 'pen' in known && known.pen === pen) return known;
+    const own = { pen, carriers: known ? this.of(version).map(copied) : [] };
+    this.carriers.set(version, own);
+    return own;
+  }
+}
+
+/** Copies field by field: in V8 a spread gives a different object shape, which slows readers. */
+function copied(carrier: Carrier): Carrier {
+  const { flight, from, to, sentAt, dueAt, fate, at, fibre, beatenBy, waits } = carrier;
+  return { flight, from, to, sentAt, dueAt, fate, at, fibre, beatenBy, waits };
+}
+
+function carrierOf({
+  id,
+  from,
+  to,
+  sentAt,
+  dueAt,
+}: Pick<Flight, 'id' | 'from' | 'to' | 'sentAt' | 'dueAt'>): Carrier {
+  return {
+    flight: id,
+    from,
+    to,
+    sentAt,
+    dueAt,
+    fate: 'flying',
+    at: sentAt,
+    fibre: -1,
+    beatenBy: null,
+    waits: null,
+  };
+}
+
+/** Removes the latest message to `to` if `REPEATS` are already recorded, to make room for the next. */
+function dropRepeat(carriers: Carrier[], to: Slot): void {
+  let repeats = 0;
+  for (let place = 0; place < carriers.length && repeats < REPEATS; place++) {
+    if (carriers[place]!.to === to && ++repeats === REPEATS) carriers.splice(place, 1);
+  }
+}
+
+function latestOf(carriers: readonly Carrier[], flight: number): Carrier | undefined {
+  for (let i = carriers.length - 1; i >= 0; i--)
+    if (carriers[i]!.flight === flight) return carriers[i];
+  return undefined;
+}

@@ -1,0 +1,62 @@
+/** The operation that a violation is about, and the version that it should have seen. */
+import type { Violation } from '../checker/verdict.ts';
+import type { OperationRecord } from '../history/history.ts';
+import type { History } from '../history/recorder.ts';
+import { INITIAL } from '../model.ts';
+import type { VersionId } from '../model.ts';
+
+interface ViolationSubject {
+  readonly reader: OperationRecord | undefined;
+  readonly missed: VersionId | undefined;
+}
+
+/** Compares two versions by timestamp: negative if `a` is older, undefined if either is unknown. */
+export type OrderOf = (a: VersionId, b: VersionId) => number | undefined;
+
+/** Returns the operation that missed a version, and that version. */
+export function readerOf(
+  violation: Violation,
+  history: History,
+  orderOf: OrderOf,
+): ViolationSubject {
+  const [first, second] = violation.versions;
+  if (violation.kind === 'fork') {
+    const [a, b] = [history.operation(first ?? 0), history.operation(second ?? 0)];
+    if (!a || !b) return { reader: undefined, missed: undefined };
+    return a.invokedIndex < b.invokedIndex
+      ? { reader: b, missed: a.id }
+      : { reader: a, missed: b.id };
+  }
+  const orders = violation.edges.filter(({ why, from }) => why === 'real-time' && from !== INITIAL);
+  if (violation.kind === 'order' && orders.length === 0) {
+    return subjectOfOrderConflict(violation, history, orderOf);
+  }
+  if (second === INITIAL) {
+    // Some operation read the initial value after the returned version had been observed.
+    const staleEdge = orders.find(({ to }) => to !== violation.blame) ?? orders[0];
+    return { reader: history.operation(staleEdge?.to ?? violation.blame), missed: first };
+  }
+  if (second === violation.blame || violation.kind === 'order') {
+    // The blamed operation only revealed the version order. The stale one is the operation that read the older
+    // version after the newer had been observed.
+    return { reader: history.operation(orders[0]?.to ?? violation.blame), missed: second };
+  }
+  return { reader: history.operation(violation.blame), missed: second };
+}
+
+/** For two versions observed since the previous violation: the reader of the older one missed the other. */
+function subjectOfOrderConflict(
+  { versions: [first, second], edges, blame }: Violation,
+  history: History,
+  orderOf: OrderOf,
+): ViolationSubject {
+  const [a, b] = [history.operation(first!), history.operation(second!)];
+  const wasOver = (one?: OperationRecord, other?: OperationRecord): boolean =>
+    one !== undefined && other !== undefined && one.finishedIndex < other.invokedIndex;
+  // Use timestamps only if the two payments were concurrent.
+  const isOlder = wasOver(a, b) || (!wasOver(b, a) && (orderOf(first!, second!) ?? -1) < 0);
+  const shown = edges.find(({ from, why }) => from === second && why === 'reads-from');
+  return isOlder || !shown
+    ? { reader: history.operation(blame), missed: second }
+    : { reader: history.operation(shown.to), missed: first };
+}

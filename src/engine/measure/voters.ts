@@ -1,0 +1,31 @@
+/**
+ * The replicas that count towards a majority: the voters under Raft, the key's owners under Dynamo. Membership can
+ * change, so the newest configuration among the given replicas is used; any majority has a member that knows it.
+ */
+import type { ReplicaView } from '../kernel/ports.ts';
+import type { VoterGroups, Key } from '../model.ts';
+
+/** Returns the newest voter set that these replicas know. Null if all are down or missed a mode switch. */
+export function votersAmong(replicas: readonly ReplicaView[], key: Key): VoterGroups | null {
+  let newest: VoterGroups | null = null;
+  for (const { state, protocol, outdated } of replicas) {
+    if (!state || outdated) continue;
+    const known = protocol.deciders(state, key);
+    // Under Dynamo a key's owners never change.
+    if (protocol.agreesBy === 'versions') return known;
+    if (!newest || known.since > newest.since) newest = known;
+  }
+  return newest;
+}
+
+/** True if these replicas of one service form a majority of every voter group for the key. */
+export function formsMajority(replicas: readonly ReplicaView[], key: Key): boolean {
+  const voters = votersAmong(replicas, key);
+  if (!voters) return false;
+  for (const group of voters.groups) {
+    let among = 0;
+    for (const { id } of replicas) if (group.includes(id)) among++;
+    if (among * 2 <= group.length) return false;
+  }
+  return true;
+}

@@ -1,0 +1,58 @@
+/**
+ * Fast path for the usual route without faults: only the arrival time is computed. If a message is later rendered
+ * or hit by a cut, its legs are rebuilt from the same random draws.
+ */
+import { sample } from '../kernel/delay.ts';
+import type { Delay } from '../kernel/delay.ts';
+import { keyedDraw, setKey } from '../kernel/random.ts';
+import type { Leg } from '../kernel/ports.ts';
+import type { RouteResolver, Transit } from '../kernel/transit.ts';
+import { unboxed } from '../model.ts';
+import type { Micros } from '../model.ts';
+
+export interface FastPathHop {
+  readonly fibre: number;
+  readonly forward: boolean;
+  readonly delay: Delay;
+  /** Extra delay for a link between regions. */
+  readonly remote: Micros;
+  /** Precomputed hash prefix of this link's random draws. */
+  readonly prefix: number;
+}
+
+const drawFor = ({ from, to, classIndex, reason, index }: Transit): void =>
+  setKey(from, to, classIndex, reason.cause, index);
+
+/** Samples a hop's delay for the message last passed to `drawFor`. */
+const crossing = ({ delay, remote, prefix }: FastPathHop): Micros =>
+  unboxed(Math.max(1, sample(delay, keyedDraw(prefix))) + remote);
+
+export class FastPath implements RouteResolver {
+  private readonly hops: readonly FastPathHop[];
+
+  constructor(hops: readonly FastPathHop[]) {
+    this.hops = hops;
+  }
+
+  /** Total delay from sender to receiver; 0 if the route has no legs. */
+  duration(transit: Transit): Micros {
+    const { hops } = this;
+    let time = transit.accessBefore + transit.accessAfter;
+    drawFor(transit);
+    for (let i = 0; i < hops.length; i++) time += crossing(hops[i]!);
+    return time;
+  }
+
+  routeOf(transit: Transit): readonly Leg[] {
+    const route: Leg[] = [];
+    let exit = transit.sentAt;
+    const add = (fibre: number, forward: boolean, micros: Micros): void => {
+      if (micros > 0) route.push({ fibre, forward, enter: exit, exit: (exit += micros) });
+    };
+    add(-1, true, transit.accessBefore);
+    drawFor(transit);
+    for (const hop of this.hops) add(hop.fibre, hop.forward, crossing(hop));
+    add(-1, false, transit.accessAfter);
+    return route;
+  }
+}

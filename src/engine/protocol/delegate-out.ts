@@ -1,0 +1,13 @@
+/** Returns an `Out` that delegates every effect to `out`, for callers that override some of them. */
+import type { Out, ProtocolTypes } from '../model.ts';
+
+export const delegateOut = <T extends ProtocolTypes>(out: Out<T>): Out<T> => ({
+  send: (to, message) => out.send(to, message),
+  respond: (id, reply) => out.respond(id, reply),
+  setTimer: (timer, min, max) => out.setTimer(timer, min, max),
+  cancelTimer: (timer) => out.cancelTimer(timer),
+  persist: (record, wait) => out.persist(record, wait),
+  persistMeanwhile: (record) => out.persistMeanwhile(record),
+  note: (note) => out.note(note),
+  call: (service, request, attempt, era) => out.call(service, request, attempt, era),
+});

@@ -1,0 +1,73 @@
+/**
+ * A version of a state-based CRDT (Shapiro et al. 2011, section 2). Versions are joined, never superseded.
+ * `merged` lists the changes included; stamp and id are those of the latest change and imply no order.
+ */
+import { hashIntegers } from '../../causality/hash.ts';
+import { compareVersions } from '../../causality/stamp.ts';
+import {
+  NO_HISTORY,
+  advanceVector,
+  dominates,
+  joinVectors,
+} from '../../causality/version-vector.ts';
+import type { VersionVector } from '../../causality/version-vector.ts';
+import type { Content, ReplicaId, Request } from '../../model.ts';
+import type { DynamoConfig, DynamoVersion } from './types.ts';
+
+export interface MergingVersion extends DynamoVersion {
+  readonly merged: VersionVector;
+}
+
+export const merges = (version: DynamoVersion): version is MergingVersion =>
+  version.merged !== undefined;
+
+/** True if `a` includes a change that `b` does not. */
+export const hasMore = (a: MergingVersion, b: MergingVersion): boolean =>
+  !dominates(b.merged, a.merged);
+
+/** Hashes a set of merged changes. Versions with the same changes have the same content. */
+export const mergeHashOf = (merged: VersionVector): number => hashIntegers(merged);
+
+/** Returns the join of two CRDT versions. */
+export function joinVersions(
+  a: MergingVersion,
+  b: MergingVersion,
+  config: DynamoConfig,
+): MergingVersion {
+  if (!hasMore(b, a)) return a;
+  if (!hasMore(a, b)) return b;
+  const latest = compareVersions(a, b) < 0 ? b : a;
+  const merged = joinVectors(a.merged, b.merged);
+  const content = config.kindOf(a.key).join!(a.value, b.value);
+  return {
+    ...latest,
+    value: { id: latest.value.id, ...content, mark: mergeHashOf(merged) },
+    vector: joinVectors(a.vector, b.vector),
+    merged,
+  };
+}
+
+/**
+ * Returns the version after `replica` changed `base` to `content`. The change is counted under `replica`, whoever
+ * stamped it, because only a replica's own changes each include all its earlier ones.
+ */
+export function withLocalChange(
+  base: MergingVersion,
+  { id }: Pick<Request, 'id'>,
+  content: Content,
+  replica: ReplicaId,
+  stamp: DynamoVersion['stamp'],
+): MergingVersion {
+  const [time] = stamp;
+  const merged = advanceVector(base.merged, replica, time);
+  return {
+    key: base.key,
+    value: { id, ...content, mark: mergeHashOf(merged) },
+    stamp,
+    vector: advanceVector(base.vector, replica, time),
+    seen: base.value,
+    merged,
+  };
+}
+
+export const NOTHING_MERGED = { merged: NO_HISTORY, mark: mergeHashOf(NO_HISTORY) } as const;

@@ -1,0 +1,75 @@
+/**
+ * Deduplicates retries: a replica remembers each client's newest writes that it made or held. A client retries
+ * only its latest, so late older writes never evict newer ones. Simplification: a real store would restamp a
+ * retry.
+ */
+import { clientOf } from '../../model.ts';
+import type { ClientId, OperationId } from '../../model.ts';
+import type { DynamoVersion } from './types.ts';
+
+const PER_CLIENT = 16;
+
+/** Recent writes per client. Optimized for `add`: every replica records every write, and retries are rare. */
+export class RecentWrites {
+  /** Each client's row number, in order of first appearance. */
+  private rows = new Map<ClientId, number>();
+  /** Two entries per row: the highest id, and the number of writes added. */
+  private heads: number[] = [];
+  /** One ring buffer of `PER_CLIENT` versions per row, in id order. */
+  private versions: (DynamoVersion | undefined)[] = [];
+
+  add(version: DynamoVersion): void {
+    const { id } = version.value;
+    const { heads } = this;
+    const row = this.rows.get(clientOf(id)) ?? this.begin(clientOf(id));
+    if (id < heads[2 * row]!) return this.insert(row, version);
+    if (id === heads[2 * row]) return;
+    heads[2 * row] = id;
+    this.versions[placeOf(row, heads[2 * row + 1]!++)] = version;
+  }
+
+  /** The version that an earlier attempt of this operation made, if this replica saw it. */
+  of(id: OperationId): DynamoVersion | undefined {
+    const row = this.rows.get(clientOf(id));
+    if (row === undefined || id > this.heads[2 * row]!) return undefined;
+    return this.listed(row).find(({ value }) => value.id === id);
+  }
+
+  clone(): RecentWrites {
+    const copy = new RecentWrites();
+    copy.rows = new Map(this.rows);
+    copy.heads = this.heads.slice();
+    copy.versions = this.versions.slice();
+    return copy;
+  }
+
+  private begin(client: ClientId): number {
+    const row = this.rows.size;
+    this.rows.set(client, row);
+    this.heads.push(-Infinity, 0);
+    for (let i = 0; i < PER_CLIENT; i++) this.versions.push(undefined);
+    return row;
+  }
+
+  /** Inserts a version that arrived out of id order. */
+  private insert(row: number, version: DynamoVersion): void {
+    const { id } = version.value;
+    const known = this.listed(row);
+    const place = known.findIndex(({ value }) => value.id >= id);
+    if (known[place]!.value.id === id) return;
+    const all = known.toSpliced(place, 0, version).slice(-PER_CLIENT);
+    all.forEach((each, i) => (this.versions[placeOf(row, i)] = each));
+    this.heads[2 * row + 1] = all.length;
+  }
+
+  /** Returns a row's versions, oldest first. */
+  private listed(row: number): DynamoVersion[] {
+    const count = this.heads[2 * row + 1]!;
+    const listed: DynamoVersion[] = [];
+    for (let i = Math.max(0, count - PER_CLIENT); i < count; i++)
+      listed.push(this.versions[placeOf(row, i)]!);
+    return listed;
+  }
+}
+
+const placeOf = (row: number, count: number): number => row * PER_CLIENT + (count % PER_CLIENT);

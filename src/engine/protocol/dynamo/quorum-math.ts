@@ -1,0 +1,64 @@
+/**
+ * Quorum arithmetic for the tunable mode's panel: the guaranteed overlap of reads and writes, and what a
+ * coordinator can do with only some replicas reachable. Tests compare it with simulated runs.
+ */
+import type { Key, ReplicaId } from '../../model.ts';
+import type { ReadWriteAbility } from '../record.ts';
+import { justEnough, requirement, shortage } from './levels.ts';
+import type { ConsistencyLevel, RegionOf, Requirement } from './levels.ts';
+import { placeReplicas, regionOf, ringUnder } from './placement.ts';
+import { walkOf } from './ring.ts';
+import type { PreferenceList } from './ring.ts';
+import type { DynamoConfig } from './types.ts';
+
+/** Returns a key's owners and fallback replicas under this configuration. */
+export function walkUnder(config: DynamoConfig, key: Key): PreferenceList {
+  return walkOf(ringUnder(config), key);
+}
+
+/** Whether `coordinator` can read and write once it knows that only the `isUp` replicas respond. */
+export function quorumAbilitiesOf(
+  config: DynamoConfig,
+  walk: PreferenceList,
+  coordinator: ReplicaId,
+  isUp: (replica: ReplicaId) => boolean,
+): ReadWriteAbility {
+  const region = regionOf(config);
+  const live = placeReplicas(walk, config, isUp).targets.map(({ replica }) => replica);
+  const can = (level: ConsistencyLevel): boolean =>
+    shortage(requirement(level, walk.owners, region, region(coordinator)), live, region) === null;
+  return { read: can(config.read), write: can(config.write) };
+}
+
+const total = (required: Requirement): number => required.reduce((sum, { need }) => sum + need, 0);
+const isAnywhere = (required: Requirement): boolean =>
+  required.some(({ region }) => region === null);
+
+/** The minimum number of replicas that a write quorum and a read quorum share. */
+export function fewestShared(write: Requirement, read: Requirement, copies: number): number {
+  // A quorum that is not tied to a region can avoid the other until it runs out of replicas.
+  if (isAnywhere(write) || isAnywhere(read))
+    return Math.max(0, total(write) + total(read) - copies);
+  return write.reduce((sum, { region, need, of }) => {
+    const there = read.find((share) => share.region === region)?.need ?? 0;
+    return sum + Math.max(0, need + there - of);
+  }, 0);
+}
+
+/** Returns a write quorum and a read quorum with the smallest possible overlap. */
+export function leastOverlap(
+  write: Requirement,
+  read: Requirement,
+  owners: readonly ReplicaId[],
+  region: RegionOf,
+): { readonly write: readonly ReplicaId[]; readonly read: readonly ReplicaId[] } {
+  // Choose the region-bound quorum first, since the other is free to avoid it.
+  if (isAnywhere(write) && !isAnywhere(read)) {
+    const swapped = leastOverlap(read, write, owners, region);
+    return { write: swapped.read, read: swapped.write };
+  }
+  const first = justEnough(write, owners, region);
+  const others = owners.filter((owner) => !first.includes(owner));
+  const outOfItsWay = [...others.toReversed(), ...first.toReversed()];
+  return { write: first, read: justEnough(read, outOfItsWay, region) };
+}

@@ -1,0 +1,45 @@
+/**
+ * Once a second, a replica of an escrow CRDT transfers rights to live peers. Transfers are persisted before they
+ * are sent, and anti-entropy repairs lost messages.
+ */
+import type { Micros } from '../../model.ts';
+import { isAlive } from './failure-detector.ts';
+import { withLocalChange, merges } from './crdt-versions.ts';
+import { walkOf } from './ring.ts';
+import { apply, isOwner } from './store.ts';
+import type { DynamoStep, DynamoVersion } from './types.ts';
+
+const EVERY: Micros = 1_000_000;
+
+export function armRebalance({ state, config, out }: DynamoStep): void {
+  const tends = [...state.store.keys()].some((key) => config.kindOf(key).tend);
+  if (tends) out.setTimer('tend', EVERY, EVERY);
+}
+
+function rebalanced(
+  { state, config, now }: DynamoStep,
+  version: DynamoVersion,
+): DynamoVersion | null {
+  const { self, ring } = state;
+  const { key, value, stamp, seen } = version;
+  const { tend } = config.kindOf(key);
+  if (!tend || !merges(version)) return null;
+  const heard = walkOf(ring, key).owners.filter((peer) => peer !== self && isAlive(state, peer));
+  const content = tend(value, { replica: self, copies: config.members.length, heard });
+  if (!content) return null;
+  state.lastStamp = Math.max(now, state.lastStamp + 1, stamp[0] + 1);
+  // No client requested this change, so it keeps the id of the latest client change.
+  return { ...withLocalChange(version, value, content, self, [state.lastStamp, self]), seen };
+}
+
+export function onRebalanceTimer(step: DynamoStep): void {
+  const { state, out } = step;
+  const made = [...state.store.values()].flatMap((version) => rebalanced(step, version) ?? []);
+  for (const version of made) apply(step, version);
+  for (const peer of state.peers) {
+    const versions = made.filter(({ key }) => isOwner(state, key, peer));
+    if (versions.length > 0 && isAlive(state, peer))
+      out.send(peer, { kind: 'merkle-versions', leaves: [], versions, answer: false });
+  }
+  armRebalance(step);
+}

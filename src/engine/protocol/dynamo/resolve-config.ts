@@ -1,0 +1,56 @@
+/** Resolves a Dynamo service's configuration from its scenario settings and the defaults. */
+import type { Micros, ReplicaId } from '../../model.ts';
+import type { ProtocolSetup } from '../record.ts';
+import { dynamoConfig } from './config.ts';
+import type { DynamoConfig } from './types.ts';
+import type { DynamoScenarioSettings } from './settings-schema.ts';
+
+/** The replicas that coordinate requests but store no data. */
+export const outsideOf = ({
+  settings,
+  asked,
+}: Pick<ProtocolSetup, 'settings' | 'asked'>): readonly ReplicaId[] =>
+  (settings as DynamoScenarioSettings).coordinator === 'outside' ? asked() : [];
+
+export function resolveDynamoConfig(setup: ProtocolSetup): DynamoConfig {
+  const { hosts, read, write, quorum, readRepair, initial, kindOf } = setup;
+  // `commitLogInterval` configures the disk, not the protocol.
+  const {
+    commitLogInterval: _,
+    coordinator,
+    ...settings
+  } = setup.settings as DynamoScenarioSettings;
+  return dynamoConfig([...hosts.keys()], {
+    ...settings,
+    regions: setup.regions(),
+    read,
+    write,
+    quorum,
+    readRepair,
+    initial,
+    kindOf,
+    // The seed for random quorums.
+    salt: Math.floor(setup.draw('quorums') * 2 ** 32),
+    outside: outsideOf(setup),
+    membersCoordinate: coordinator === 'member',
+    commitLog: resolveCommitLog(settings),
+  });
+}
+
+/** Staleness bounds force `batch`: they would be wrong if a crash lost an acknowledged write. */
+function resolveCommitLog({
+  age,
+  darkAfter,
+  commitLog = 'batch',
+}: DynamoScenarioSettings): DynamoConfig['commitLog'] {
+  return age === true || darkAfter !== undefined ? 'batch' : commitLog;
+}
+
+/** The default of Cassandra's commitlog_sync_period. */
+const COMMIT_LOG_INTERVAL: Micros = 10_000_000;
+
+/** How long an acknowledged write may stay unsynced; 0 if it is synced first. */
+export function resolveSyncInterval({ settings }: ProtocolSetup): Micros {
+  const { commitLogInterval = COMMIT_LOG_INTERVAL } = settings as DynamoScenarioSettings;
+  return resolveCommitLog(settings) === 'periodic' ? commitLogInterval : 0;
+}

@@ -1,0 +1,152 @@
+/** The schema and validation of a scenario's Dynamo settings. */
+import * as v from 'valibot';
+import { fieldConflict } from '../../validation/checks.ts';
+import type { ValidationFailure } from '../../validation/checks.ts';
+import { integer, micros, timer, timerOrOff } from '../../validation/fields.ts';
+import { LIMITS } from '../../validation/limits.ts';
+import { refused } from '../../validation/problem.ts';
+import type { Same } from '../../validation/same-type.ts';
+import type { Micros } from '../../model.ts';
+import type { ProtocolSetup } from '../record.ts';
+import { DYNAMO_BUGS } from './types.ts';
+import type { DynamoBug, Percentile } from './types.ts';
+import { outsideOf } from './resolve-config.ts';
+
+/** A scenario's Dynamo settings. Defaults are in config.ts; times are in microseconds. */
+export interface DynamoScenarioSettings {
+  /** Replication factor. Default: all replicas. */
+  n?: number;
+  /** Replication factor per region, instead of `n` (Cassandra's NetworkTopologyStrategy). */
+  perRegion?: number;
+  hintedHandoff?: boolean;
+  /** Interval between attempts to hand off hints. */
+  hintInterval?: Micros;
+  /** `return` (default): also hand off as soon as the owner is heard from. `interval`: only on the timer. */
+  handOffAt?: 'return' | 'interval';
+  hintWindow?: Micros;
+  antiEntropyInterval?: Micros; // 0 disables anti-entropy.
+  /** How long a coordinator waits for acknowledgements. */
+  writeTimeout?: Micros;
+  readTimeout?: Micros;
+  /** A replica that is silent for this long is suspected to be down. */
+  suspectAfter?: Micros;
+  heartbeat?: Micros;
+  stamp?: 'coordinator' | 'client';
+  /** If true, a coordinator stamps with its raw clock, even if that is behind a version it holds. */
+  bareClock?: boolean;
+  /**
+   * Which replica coordinates. `any-replica` (default): the one the client asks, owner or not. `member`: an owner
+   * of the key; others forward. `outside`: like `any-replica`, but the hosts that clients ask store no data.
+   */
+  coordinator?: 'member' | 'any-replica' | 'outside';
+  /**
+   * Delay after which an unfinished read asks one more replica, or a blocking repair goes to the other owners.
+   * Absent or 0 means never. "50p" to "99.9p" means that percentile of the coordinator's recent reads.
+   */
+  speculativeRetry?: Micros | Percentile;
+  /**
+   * Which replicas to contact. `all`: every live one. `quorum`: just enough, nearest first. `random-quorum`: just
+   * enough, drawn per operation. Default: `quorum` for reads, `all` for writes.
+   */
+  readFanout?: 'all' | 'quorum' | 'random-quorum';
+  writeFanout?: 'all' | 'quorum' | 'random-quorum';
+  /** `batch` (default): sync before acknowledging. `periodic`: a crash may lose acknowledged writes. */
+  commitLog?: 'batch' | 'periodic';
+  /** Sync interval of a periodic commit log. */
+  commitLogInterval?: Micros; // Default: 10 s, as in Cassandra.
+  /**
+   * If true, replies state a bound on their staleness. Like `darkAfter`, this requires every host to store every
+   * key, and forces a sync before each acknowledgement.
+   */
+  age?: boolean;
+  /** A replica refuses reads and updates if its data may be older than this. Absent means no limit. */
+  darkAfter?: Micros;
+  /** An injected bug. */
+  bug?: DynamoBug;
+}
+
+const percentile = v.pipe(
+  v.string(),
+  v.regex(/^[5-9]\d(\.\d)?p$/, 'patience'),
+) as v.GenericSchema<Percentile>;
+const fanout = v.picklist(['all', 'quorum', 'random-quorum']);
+
+export const dynamoSettingsSchema = v.strictObject({
+  n: v.exactOptional(integer(1, LIMITS.hosts)),
+  perRegion: v.exactOptional(integer(1, LIMITS.hosts)),
+  hintedHandoff: v.exactOptional(v.boolean()),
+  hintInterval: v.exactOptional(timer),
+  handOffAt: v.exactOptional(v.picklist(['return', 'interval'])),
+  hintWindow: v.exactOptional(micros(0, LIMITS.duration)),
+  antiEntropyInterval: v.exactOptional(timerOrOff),
+  writeTimeout: v.exactOptional(timer),
+  readTimeout: v.exactOptional(timer),
+  suspectAfter: v.exactOptional(timer),
+  heartbeat: v.exactOptional(timer),
+  stamp: v.exactOptional(v.picklist(['coordinator', 'client'])),
+  bareClock: v.exactOptional(v.boolean()),
+  coordinator: v.exactOptional(v.picklist(['member', 'any-replica', 'outside'])),
+  speculativeRetry: v.exactOptional(v.union([timerOrOff, percentile], 'patience')),
+  readFanout: v.exactOptional(fanout),
+  writeFanout: v.exactOptional(fanout),
+  commitLog: v.exactOptional(v.picklist(['batch', 'periodic'])),
+  commitLogInterval: v.exactOptional(timer),
+  age: v.exactOptional(v.boolean()),
+  darkAfter: v.exactOptional(timer),
+  bug: v.exactOptional(v.picklist(DYNAMO_BUGS)),
+});
+
+true satisfies Same<v.InferOutput<typeof dynamoSettingsSchema>, DynamoScenarioSettings>;
+
+/** Staleness bounds need every host to store every key: owners would not learn of a non-owner's undelivered writes. */
+function checkAges({ settings, hosts }: ProtocolSetup, path: string): ValidationFailure | null {
+  const { age, darkAfter, n, perRegion, coordinator } = settings as DynamoScenarioSettings;
+  const boundSetting = age === true ? 'age' : darkAfter !== undefined && 'darkAfter';
+  const partialSetting =
+    (perRegion !== undefined && 'perRegion') ||
+    (n !== undefined && n < hosts.length && 'n') ||
+    (coordinator === 'outside' && 'coordinator');
+  if (boundSetting === false || partialSetting === false) return null;
+  return fieldConflict(
+    `${path}.dynamo.${boundSetting}`,
+    'either',
+    `${path}.dynamo.${partialSetting}`,
+  );
+}
+
+const tooMany = (path: string, level: number, of: number): ValidationFailure =>
+  refused('too-many-copies', path, { level, of });
+
+/** Checks that the replication factor and consistency levels fit the hosts that store data. */
+export function checkDynamo(setup: ProtocolSetup, path: string): ValidationFailure | null {
+  const { n, perRegion } = setup.settings as DynamoScenarioSettings;
+  const outside = outsideOf(setup);
+  const regions = setup.regions().filter((_, replica) => !outside.includes(replica));
+  if (regions.length === 0)
+    return fieldConflict(`${path}.dynamo.coordinator`, 'nobody-keeps', `${path}.hosts`);
+  if (perRegion !== undefined) {
+    if (n !== undefined)
+      return fieldConflict(`${path}.dynamo.perRegion`, 'either', `${path}.dynamo.n`);
+    // Every region needs at least `perRegion` hosts.
+    const fewest = Math.min(...hostsPerRegion(regions).values());
+    if (perRegion > fewest) return tooMany(`${path}.dynamo.perRegion`, perRegion, fewest);
+  }
+  const copies =
+    perRegion === undefined ? (n ?? regions.length) : perRegion * hostsPerRegion(regions).size;
+  if (copies > regions.length) return tooMany(`${path}.dynamo.n`, copies, regions.length);
+  const aged = checkAges(setup, path);
+  if (aged) return aged;
+  for (const field of ['read', 'write'] as const) {
+    const level = setup[field];
+    if (typeof level === 'number' && level > copies) {
+      return tooMany(`${path}.${field}`, level, copies);
+    }
+  }
+  return null;
+}
+
+export function hostsPerRegion(regions: readonly string[]): ReadonlyMap<string, number> {
+  const counts = new Map<string, number>();
+  for (const region of regions) counts.set(region, (counts.get(region) ?? 0) + 1);
+  return counts;
+}

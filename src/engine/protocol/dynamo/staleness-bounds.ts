@@ -1,0 +1,83 @@
+/**
+ * Staleness bounds for replies. Each heartbeat tells a peer the time up to which that peer has all of the sender's
+ * writes; a replica's data is as old as the earliest such time. Hearing from any one peer is not enough, because
+ * two replicas may be cut off together.
+ *
+ * Times are in the receiver's clock, echoed by heartbeats (round-trips.ts), so skew cannot make a reply look
+ * fresher; only drift can.
+ *
+ * This requires every replica to store every key (settings-schema.ts) and never to lose an acknowledged write
+ * (resolve-config.ts). A version's creator always tracks its delivery: if that duty moved between two heartbeats,
+ * neither replica would report it.
+ */
+import type { Micros, ReplicaId } from '../../model.ts';
+import { supersedes } from './store.ts';
+import type {
+  UndeliveredVersion,
+  DynamoConfig,
+  DynamoState,
+  DynamoStep,
+  DynamoVersion,
+} from './types.ts';
+
+/** A time before all writes. */
+export const NEVER: Micros = -Infinity;
+
+export const tracksStaleness = ({ age, darkAfter }: DynamoConfig): boolean =>
+  age || darkAfter < Infinity;
+
+/** Records that a version created here has yet to reach every peer. */
+export function trackUndelivered(
+  { state, config, steady }: DynamoStep,
+  version: DynamoVersion,
+  since = steady,
+): void {
+  if (!tracksStaleness(config)) return;
+  const debts = state.peers.map((owner): UndeliveredVersion => ({ owner, version, since }));
+  state.debts = [...state.debts, ...debts];
+}
+
+/** Records that `owner` has this version or a descendant of it. */
+export function markDelivered(
+  { state, config }: DynamoStep,
+  owner: ReplicaId,
+  version: DynamoVersion,
+): void {
+  if (state.debts.length === 0) return;
+  state.debts = state.debts.filter(
+    (debt) =>
+      debt.owner !== owner ||
+      debt.version.key !== version.key ||
+      supersedes(debt.version, version, config),
+  );
+}
+
+/** Records that `owner` has every version stored here. */
+export function markAllDelivered({ state }: DynamoStep, owner: ReplicaId): void {
+  if (state.debts.length > 0) state.debts = state.debts.filter((debt) => debt.owner !== owner);
+}
+
+/** The time, in `peer`'s clock, up to which it has all writes made here; null if unknown. */
+export function upToFor({ state, steady, config }: DynamoStep, peer: ReplicaId): Micros | null {
+  const { sentAt, heardAt } = state.ways[peer]!;
+  if (sentAt === null) return null;
+  const isForgotten = config.bug === 'debts-not-counted';
+  const since = state.debts.reduce(
+    (least, debt) => (debt.owner === peer && !isForgotten ? Math.min(least, debt.since) : least),
+    steady,
+  );
+  // A safe lower bound: the peer's clock showed at least `sentAt` when its heartbeat arrived.
+  return since === NEVER ? null : sentAt + since - heardAt;
+}
+
+/** Records that this replica has all of `from`'s writes up to `upTo`. Never moves backwards. */
+export function recordUpTo(state: DynamoState, from: ReplicaId, upTo: Micros): void {
+  state.upTo[from] = Math.max(state.upTo[from]!, upTo);
+}
+
+/** Upper bound on the staleness of this replica's data; Infinity if unknown. */
+export function ageHere({ state, steady }: Pick<DynamoStep, 'state' | 'steady'>): Micros {
+  let least = steady;
+  for (const peer of state.peers) least = Math.min(least, state.upTo[peer]!);
+  return steady - least;
+}

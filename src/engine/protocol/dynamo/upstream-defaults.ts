@@ -1,0 +1,142 @@
+/**
+ * How this simulator's defaults differ from the Dynamo paper's. Cassandra is the reference where the paper gives
+ * no number or relies on siblings, which are not modelled.
+ */
+import type { ProtocolSetup, UpstreamDefault } from '../record.ts';
+import { outsideOf } from './resolve-config.ts';
+import { hostsPerRegion } from './settings-schema.ts';
+import type { DynamoScenarioSettings } from './settings-schema.ts';
+
+export const DYNAMO_UPSTREAM_DEFAULTS = [
+  {
+    // Dynamo §6: "The common (N,R,W) configuration ... is (3,2,2)"; §4.6: across data centres.
+    id: 'copies',
+    modes: ['ap'],
+    whose: 'dynamo',
+    flatters: 'this',
+    sets: (setup) => {
+      const own = threeReplicas(setup, 'in all');
+      return own ? { read: 'QUORUM', write: 'QUORUM', own } : {};
+    },
+  },
+  {
+    // Keyspaces have no default; DataStax, "Data replication", advises three replicas per data centre. The user
+    // sets R and W in this mode.
+    id: 'copies',
+    modes: ['tunable'],
+    whose: 'cassandra',
+    flatters: 'this',
+    sets: (setup) => {
+      const own = threeReplicas(setup, 'in each region');
+      return own ? { own } : {};
+    },
+  },
+  {
+    // Dynamo §4.5: a node outside a key's top N forwards the request.
+    id: 'coordinator',
+    modes: ['ap'],
+    whose: 'dynamo',
+    flatters: 'this',
+    sets: { own: { coordinator: 'member' } },
+  },
+  {
+    // Dynamo §4.5: a read asks all N replicas and waits for R.
+    id: 'fanout',
+    modes: ['ap'],
+    whose: 'dynamo',
+    flatters: 'others',
+    sets: { own: { readFanout: 'all' } },
+  },
+  {
+    // Cassandra, FailureDetector.java: phi_convict_threshold 8 means 8 × ln 10 gossip intervals of 1 s. Dynamo
+    // detects failure "quickly", from a missing reply (§4.8.3).
+    id: 'detector',
+    modes: ['tunable'],
+    whose: 'cassandra',
+    flatters: 'this',
+    sets: { own: { suspectAfter: 18_000_000, heartbeat: 1_000_000 } },
+  },
+  {
+    // Cassandra, TableParams.java: speculative_retry is 99p.
+    id: 'speculation',
+    modes: ['tunable'],
+    whose: 'cassandra',
+    flatters: 'others',
+    sets: { own: { speculativeRetry: '99p' } },
+  },
+  {
+    // cassandra.yaml: commitlog_sync is periodic, with commitlog_sync_period 10000ms.
+    id: 'log',
+    modes: ['ap', 'tunable'],
+    whose: 'cassandra',
+    flatters: 'this',
+    sets: { own: { commitLog: 'periodic' } },
+  },
+  {
+    // DataStax Java driver 3.8, "Query timestamps": the client stamps writes since native protocol 3.
+    id: 'stamp',
+    modes: ['ap', 'tunable'],
+    whose: 'cassandra',
+    flatters: 'this',
+    sets: { own: { stamp: 'client' } },
+  },
+  {
+    // Cassandra, ClientState.getTimestamp: the node's clock, unique per node, ignoring stored cells.
+    id: 'clock',
+    modes: ['ap', 'tunable'],
+    whose: 'cassandra',
+    flatters: 'this',
+    sets: { own: { bareClock: true } },
+  },
+  {
+    // Dynamo runs anti-entropy automatically (§4.7); Cassandra only on `nodetool repair`.
+    id: 'trees',
+    modes: ['tunable'],
+    whose: 'cassandra',
+    flatters: 'this',
+    sets: { own: { antiEntropyInterval: 0 } },
+  },
+  {
+    // Cassandra, HintsService.startDispatch: hints are sent every 10 s, not when a node returns.
+    id: 'hints',
+    modes: ['tunable'],
+    whose: 'cassandra',
+    flatters: 'this',
+    sets: { own: { hintInterval: 10_000_000, handOffAt: 'interval' } },
+  },
+  {
+    // Neither Dynamo nor Cassandra deduplicates client retries.
+    id: 'retries',
+    modes: ['ap', 'tunable'],
+    whose: 'cassandra',
+    flatters: 'this',
+    sets: null,
+  },
+] as const satisfies readonly UpstreamDefault[];
+
+/** The usual replication factor. With fewer hosts, the factor stays as it was. */
+const USUAL_REPLICATION = 3;
+
+/** Returns settings for three replicas per key, or null if the service's settings or levels forbid it. */
+function threeReplicas(
+  setup: ProtocolSetup,
+  where: 'in all' | 'in each region',
+): DynamoScenarioSettings | null {
+  const { n, perRegion, age, darkAfter } = setup.settings as DynamoScenarioSettings;
+  // Staleness bounds need a replica on every host (see settings-schema.ts).
+  if (age === true || darkAfter !== undefined) return null;
+  // Keep the scenario's own `n` or `perRegion`; the two are mutually exclusive.
+  if (n !== undefined) return { n };
+  if (perRegion !== undefined) return { perRegion };
+  const outside = outsideOf(setup);
+  const storing = setup.regions().filter((_, replica) => !outside.includes(replica));
+  const regions = [...hostsPerRegion(storing).values()];
+  const wanted =
+    where === 'in all' ? Math.ceil(USUAL_REPLICATION / regions.length) : USUAL_REPLICATION;
+  const each = Math.min(wanted, ...regions);
+  const asked = [setup.read, setup.write].map((level) =>
+    typeof level === 'number' ? level : USUAL_REPLICATION,
+  );
+  if (each * regions.length < Math.max(...asked)) return null;
+  return regions.length === 1 ? { n: each } : { perRegion: each };
+}

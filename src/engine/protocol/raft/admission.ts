@@ -1,0 +1,84 @@
+/**
+ * A calling leader's admission control: refuses requests that need a service whose breaker is open or whose rate
+ * limit is used up.
+ */
+import type { Call, Returned } from '../../datatypes/record.ts';
+import { parentOperation } from '../../model.ts';
+import type { Micros, OperationId, Out } from '../../model.ts';
+import {
+  admitThroughBreakers,
+  closeBreaker,
+  recordedBreakerState,
+  recordBreakerTimeout,
+} from './breakers.ts';
+import type { BreakerSettings, Breakers, AdmissionRequest } from './breakers.ts';
+import { takeTokens } from './token-bucket.ts';
+import type { Buckets } from './token-bucket.ts';
+import type { RaftTypes } from './state.ts';
+
+export interface AdmissionState {
+  breakers: Breakers;
+  buckets: Buckets;
+}
+
+interface Guards {
+  readonly breaker: BreakerSettings | undefined;
+  /** Requests admitted per second, by required service. */
+  readonly limits: Readonly<Record<string, number>> | undefined;
+  /** True if an admitted operation may still get a reply or time out. */
+  readonly isUnderWay: (operation: OperationId) => boolean;
+}
+
+/** Stores the new breakers and emits a note for each of `services` whose state changed. */
+function setBreakers(
+  admission: AdmissionState,
+  breakers: Breakers,
+  services: readonly string[],
+  out: Out<RaftTypes>,
+): void {
+  for (const callee of new Set(services)) {
+    const [was, is] = [
+      recordedBreakerState(admission.breakers, callee),
+      recordedBreakerState(breakers, callee),
+    ];
+    if (was !== is) out.note({ kind: 'breaker', callee, state: is });
+  }
+  admission.breakers = breakers;
+}
+
+/** Returns why a request is refused, or admits and counts it and returns null. */
+export function admitOrRefuse(
+  admission: AdmissionState,
+  entrant: AdmissionRequest,
+  { breaker, limits, isUnderWay }: Guards,
+  now: Micros,
+  out: Out<RaftTypes>,
+): 'breaker-open' | 'overload' | null {
+  const { needs } = entrant;
+  const breakers = breaker
+    ? admitThroughBreakers(admission.breakers, entrant, breaker, now, isUnderWay)
+    : admission.breakers;
+  if (!breakers) return 'breaker-open';
+  const buckets = limits ? takeTokens(admission.buckets, needs, limits, now) : admission.buckets;
+  if (!buckets) return 'overload';
+  setBreakers(admission, breakers, needs, out);
+  admission.buckets = buckets;
+  return null;
+}
+
+/** Updates a service's breaker after a call got a reply or timed out. */
+export function recordCallResult(
+  admission: AdmissionState,
+  { id, service }: Call,
+  answer: Returned,
+  breaker: BreakerSettings,
+  now: Micros,
+  out: Out<RaftTypes>,
+): void {
+  const { breakers } = admission;
+  const next =
+    answer === 'silent'
+      ? recordBreakerTimeout(breakers, service, parentOperation(id), breaker, now)
+      : closeBreaker(breakers, service);
+  setBreakers(admission, next, [service], out);
+}

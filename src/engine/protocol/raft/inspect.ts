@@ -1,0 +1,67 @@
+/** The inspector's view of a Raft replica: plain data, named as in the paper's Figure 2. */
+import type { OperationId, ReplicaId } from '../../model.ts';
+import type { ReplicaInspection } from '../record.ts';
+import { entryAt, lastIndex } from './log.ts';
+import type { RaftState } from './state.ts';
+
+/** How many of the newest log entries the inspector shows. */
+export const ENTRIES_SHOWN = 48;
+
+export interface InspectedEntry {
+  readonly index: number;
+  readonly term: number;
+  readonly kind: 'configuration' | 'no-op' | 'command';
+  /** The client operation's id for a command; otherwise 0. */
+  readonly id: OperationId;
+}
+
+export interface RaftInspection extends ReplicaInspection {
+  readonly protocol: 'raft';
+  readonly role: RaftState['role']['kind'];
+  readonly term: number;
+  readonly votedFor: ReplicaId | null;
+  readonly leader: ReplicaId | null;
+  readonly commitIndex: number;
+  readonly lastApplied: number;
+  readonly lastIndex: number;
+  /** The newest entries, in log order. */
+  readonly entries: readonly InspectedEntry[];
+  /** On a candidate: the replicas that have voted for it. */
+  readonly votes: readonly ReplicaId[];
+  /** On the leader: each follower's matchIndex. */
+  readonly match: readonly { readonly replica: ReplicaId; readonly index: number }[];
+}
+
+function inspectEntry(state: RaftState, index: number): InspectedEntry {
+  const entry = entryAt(state.log, index)!;
+  const id = entry.kind === 'command' ? entry.request.id : 0;
+  return { index, term: entry.term, kind: entry.kind, id };
+}
+
+export function inspectRaft(state: RaftState): RaftInspection {
+  const { self, role, term, votedFor, leader, commitIndex, lastApplied } = state;
+  const last = lastIndex(state.log);
+  const first = Math.max(state.log.first, last - ENTRIES_SHOWN + 1);
+  const entries = Array.from({ length: last - first + 1 }, (_, i) =>
+    inspectEntry(state, first + i),
+  );
+  return {
+    protocol: 'raft',
+    role: role.kind,
+    term,
+    votedFor,
+    leader,
+    commitIndex,
+    lastApplied,
+    lastIndex: last,
+    entries,
+    operations: entries.map(({ id }) => id),
+    votes: 'votes' in role ? [...role.votes] : [],
+    match:
+      role.kind === 'leader'
+        ? state.members.flatMap((replica) =>
+            replica === self ? [] : [{ replica, index: role.progress[replica]!.match }],
+          )
+        : [],
+  };
+}

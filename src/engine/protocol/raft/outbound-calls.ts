@@ -1,0 +1,133 @@
+/** A leader's pending call to another service on behalf of a key, with its retry state. */
+import type { Call, Returned } from '../../datatypes/record.ts';
+import { CALLERS, clientOf, operationId, ordinalOf, parentOperation } from '../../model.ts';
+import type { Key, Micros, OperationId, Out, Request, Why } from '../../model.ts';
+import type { RaftTypes } from './state.ts';
+
+export interface OutboundCall {
+  readonly call: Call;
+  /** The key whose state requires the call. */
+  readonly by: Key;
+  readonly since: Micros;
+  readonly attempts: number;
+  /** The leader's term when the call was started. */
+  readonly era: number;
+  /** Position in the call's list of retry delays. */
+  readonly pauses: number;
+  readonly nextAt: Micros;
+  /** True once the call's timeout has been proposed to the log. */
+  readonly silent: boolean;
+}
+export type OutboundCalls = Map<OperationId, OutboundCall>;
+
+/** Delay before trying another replica after a refusal. Not zero, because all may refuse. */
+const RETRY_AFTER_REFUSAL: Micros = 100_000;
+const ANSWERS: readonly Returned[] = ['yes', 'no', 'silent'];
+
+const pauseOf = ({ pauses }: Call, place: number): Micros =>
+  pauses[Math.min(place, pauses.length - 1)]!;
+
+const hasTimedOut = ({ call, since, silent }: OutboundCall, now: Micros): boolean =>
+  !silent && call.patience !== undefined && since + call.patience <= now;
+
+const dueAt = ({ call, since, nextAt, silent }: OutboundCall): Micros =>
+  call.patience === undefined || silent ? nextAt : Math.min(nextAt, since + call.patience);
+
+/** The fields that describe a call in a note. */
+export const callNoteFields = ({ id, service, change }: Call) => ({
+  id: parentOperation(id),
+  call: id,
+  callee: service,
+  act: change.kind === 'act' ? change.name : change.kind,
+});
+
+function sendCall(
+  outboundCalls: OutboundCalls,
+  outbound: OutboundCall,
+  now: Micros,
+  out: Out<RaftTypes>,
+): void {
+  const { call, attempts, pauses, era } = outbound;
+  const { id, service, key, change } = call;
+  out.call(service, { id, client: clientOf(id), op: { f: 'update', key, change } }, attempts, era);
+  out.note({ kind: 'called', ...callNoteFields(call), again: attempts > (call.elsewhere ? 1 : 0) });
+  const nextAt = now + pauseOf(call, pauses);
+  outboundCalls.set(id, { ...outbound, attempts: attempts + 1, pauses: pauses + 1, nextAt });
+}
+
+/** Replaces the pending calls of key `by` with `calls`, and sends the new ones. */
+export function syncCalls(
+  outboundCalls: OutboundCalls,
+  by: Key,
+  calls: readonly Call[],
+  era: number,
+  now: Micros,
+  out: Out<RaftTypes>,
+): void {
+  const before = new Map<OperationId, OutboundCall>();
+  for (const outbound of outboundCalls.values())
+    if (outbound.by === by) before.set(outbound.call.id, outbound);
+  for (const id of before.keys()) outboundCalls.delete(id);
+  for (const call of calls) {
+    const known = before.get(call.id);
+    if (!known) {
+      const first = { attempts: call.elsewhere ? 1 : 0, pauses: 0, nextAt: now, silent: false };
+      sendCall(outboundCalls, { call, by, era, since: now, ...first }, now, out);
+    } else if (known.call.stage === call.stage) {
+      outboundCalls.set(call.id, { ...known, call });
+    } else {
+      // The call entered a new phase: restart its retry delays and timeout, but keep counting attempts.
+      const nextAt = now + pauseOf(call, 0);
+      outboundCalls.set(call.id, { ...known, call, pauses: 1, since: now, nextAt, silent: false });
+    }
+  }
+}
+
+/** Resends the calls that are due, and returns those that have just timed out. */
+export function retryDueCalls(
+  outboundCalls: OutboundCalls,
+  now: Micros,
+  out: Out<RaftTypes>,
+): readonly OutboundCall[] {
+  for (const outbound of outboundCalls.values())
+    if (outbound.nextAt <= now) sendCall(outboundCalls, outbound, now, out);
+  const silent = [...outboundCalls.values()].filter((outbound) => hasTimedOut(outbound, now));
+  for (const outbound of silent) outboundCalls.set(outbound.call.id, { ...outbound, silent: true });
+  return silent;
+}
+
+/** Schedules an early retry after a `failed` or `unknown` reply. */
+export function retryCallSoon(
+  outboundCalls: OutboundCalls,
+  outbound: OutboundCall,
+  now: Micros,
+): void {
+  const nextAt = Math.min(outbound.nextAt, now + RETRY_AFTER_REFUSAL);
+  // This retry does not use up one of the call's delays. Several attempts may be refused at once.
+  outboundCalls.set(outbound.call.id, {
+    ...outbound,
+    nextAt,
+    pauses: Math.max(0, outbound.pauses - 1),
+  });
+}
+
+export function armCallTimer(outboundCalls: OutboundCalls, now: Micros, out: Out<RaftTypes>): void {
+  let next = Infinity;
+  for (const outbound of outboundCalls.values()) next = Math.min(next, dueAt(outbound));
+  const wait = Math.max(1, next - now);
+  if (next < Infinity) out.setTimer('call', wait, wait);
+  else out.cancelTimer('call');
+}
+
+/** Builds the log command that reports a call's result to its key. Its id differs from all operation and call ids. */
+export function callResultCommand(
+  { call, by }: OutboundCall,
+  answer: Returned,
+  why?: Why,
+): Request {
+  const client = clientOf(call.id) + CALLERS * (1 + ANSWERS.indexOf(answer));
+  const fields = { of: call.id, answer, ...(why === 'overload' && { why }) };
+  const change = { kind: 'act', name: 'returned', fields } as const;
+  const op = { f: 'update', key: by, change } as const;
+  return { id: operationId(client, ordinalOf(call.id)), client, op };
+}

@@ -1,0 +1,135 @@
+/** The schema and validation of a scenario's Raft settings. */
+import * as v from 'valibot';
+import { checkIds, fieldConflict, ordered, unknown } from '../../validation/checks.ts';
+import type { ValidationFailure } from '../../validation/checks.ts';
+import { id, integer, listSchema, micros, timer, timerOrOff } from '../../validation/fields.ts';
+import { checkLatency, latency } from '../../validation/latency.ts';
+import type { LatencySpec } from '../../validation/latency.ts';
+import { LIMITS } from '../../validation/limits.ts';
+import type { Same } from '../../validation/same-type.ts';
+import type { Micros } from '../../model.ts';
+import type { ProtocolSetup } from '../record.ts';
+import { LEDGER_BUGS, RAFT_BUGS } from './bugs.ts';
+import type { LedgerBug, RaftBug } from './bugs.ts';
+import { raftConfig } from './settings.ts';
+
+/** A scenario's Raft settings. Defaults are in settings.ts; times are in microseconds. */
+export interface RaftScenarioSettings {
+  electionTimeoutMin?: Micros; // Default: 150 ms.
+  electionTimeoutMax?: Micros; // Default: 300 ms.
+  heartbeat?: Micros; // Default: 50 ms.
+  preVote?: boolean;
+  checkQuorum?: boolean;
+  /** How long a replica without a leader probes its peers before it replies `no-leader`. */
+  gather?: Micros; // Default: 100 ms.
+  /** With `checkQuorum`, a replica that hears from its leader ignores vote requests and keeps its term. */
+  stickyLeader?: boolean;
+  /** If true, a leader sends nothing, not even heartbeats, while an fsync has taken longer than a heartbeat. */
+  diskStallsLeader?: boolean;
+  /** How long a request waits for a leader, unless its client gives up first. 0 disables waiting. */
+  requestTimeout?: Micros;
+  /** How long before time 0 all replicas last heard from a leader. Drawn once per run. Default: 0. */
+  elapsed?: LatencySpec;
+  /** Each replica's persistent state at time 0, by host. Default: empty. */
+  start?: Record<string, RaftStart>;
+  /** Number of applied entries after which a replica snapshots and drops the older half of its log. */
+  snapshotAfter?: number; // Default: 100,000.
+  /**
+   * How reads are served.
+   * `read-index`: the leader confirms its majority first.
+   * `lease`: the leader replies at once while its lease is valid by its own clock.
+   * `follower`: a follower gets a read index from the leader and replies itself.
+   * `local`: any replica replies at once, possibly stale, like etcd's serializable reads.
+   */
+  reads?: 'read-index' | 'lease' | 'follower' | 'local';
+  /** The clock drift that leases tolerate, in microseconds per second. */
+  driftBound?: number; // Default: 10,000 (1%).
+  /** Hosts of the initial voters. Default: all. The others are learners and can be added later. */
+  members?: string[];
+  /** How voters are changed: all at once by joint consensus, or one at a time. */
+  membership?: 'joint' | 'single-server';
+  /**
+   * Circuit breaker for outbound calls: after `after` consecutive timeouts of a service, requests that need it are
+   * refused for `pause`. Absent means no breaker.
+   */
+  breaker?: { after: number; pause: Micros };
+  /** Requests admitted per second, by the name of the service that they need. */
+  limits?: Record<string, number>;
+  /** For a bank: postings per second, beyond which it declines. Absent means unlimited. */
+  capacity?: number;
+  /** An injected bug. */
+  bug?: RaftBug | LedgerBug;
+}
+
+/** A replica's state at time 0. */
+export interface RaftStart {
+  /** The current term, with no vote cast. At least the last entry's term, which is the default. */
+  term?: number;
+  /** Terms of the no-op entries from index 1 on. Must be non-decreasing. */
+  log?: number[];
+  /** How long ago this replica's election timer was set, added to the service's `elapsed`. */
+  elapsed?: Micros;
+}
+
+export const raftSettingsSchema = v.strictObject({
+  electionTimeoutMin: v.exactOptional(timer),
+  electionTimeoutMax: v.exactOptional(timer),
+  heartbeat: v.exactOptional(timer),
+  preVote: v.exactOptional(v.boolean()),
+  checkQuorum: v.exactOptional(v.boolean()),
+  gather: v.exactOptional(timer),
+  stickyLeader: v.exactOptional(v.boolean()),
+  diskStallsLeader: v.exactOptional(v.boolean()),
+  requestTimeout: v.exactOptional(timerOrOff),
+  elapsed: v.exactOptional(latency),
+  start: v.exactOptional(
+    v.record(
+      id,
+      v.strictObject({
+        term: v.exactOptional(integer(0, 1_000_000)),
+        log: v.exactOptional(listSchema(integer(1, 1_000_000), 1000)),
+        elapsed: v.exactOptional(micros(0, LIMITS.timer)),
+      }),
+    ),
+  ),
+  snapshotAfter: v.exactOptional(integer(1, LIMITS.operations)),
+  reads: v.exactOptional(v.picklist(['read-index', 'lease', 'follower', 'local'])),
+  driftBound: v.exactOptional(micros(0, LIMITS.drift)),
+  members: v.exactOptional(listSchema(id, LIMITS.hosts, 1)),
+  membership: v.exactOptional(v.picklist(['joint', 'single-server'])),
+  breaker: v.exactOptional(v.strictObject({ after: integer(1, 1000), pause: timer })),
+  limits: v.exactOptional(v.record(id, integer(1, LIMITS.rate))),
+  capacity: v.exactOptional(integer(1, LIMITS.rate)),
+  bug: v.exactOptional(v.picklist([...RAFT_BUGS, ...LEDGER_BUGS])),
+});
+
+true satisfies Same<v.InferOutput<typeof raftSettingsSchema>, RaftScenarioSettings>;
+
+/** Validates Raft settings: timeout order, host references, and the terms of initial logs. */
+export function checkRaft(
+  { settings, hosts }: ProtocolSetup,
+  service: string,
+): ValidationFailure | null {
+  const path = `${service}.raft`;
+  const { electionTimeoutMin, electionTimeoutMax } = raftConfig([], settings);
+  const { elapsed, members, start = {} } = settings as RaftScenarioSettings;
+  const problem =
+    // Compare after applying defaults, since only one of the two may be set.
+    ordered(electionTimeoutMin, electionTimeoutMax, path, [
+      'electionTimeoutMin',
+      'electionTimeoutMax',
+    ]) ??
+    (elapsed && checkLatency(elapsed, `${path}.elapsed`)) ??
+    (members && checkIds(members, new Set(hosts), 'service-host', `${path}.members`));
+  if (problem) return problem;
+  for (const [host, { term, log = [] }] of Object.entries(start)) {
+    if (!hosts.includes(host)) return unknown('service-host', host, `${path}.start.${host}`);
+    const falls = log.findIndex((each, i) => i > 0 && each < log[i - 1]!);
+    const at = `${path}.start.${host}.log`;
+    if (falls > 0) return fieldConflict(`${at}.${falls}`, 'below', `${at}.${falls - 1}`);
+    if (term !== undefined && term < (log.at(-1) ?? 0)) {
+      return fieldConflict(`${path}.start.${host}.term`, 'below', `${at}.${log.length - 1}`);
+    }
+  }
+  return null;
+}

@@ -1,0 +1,34 @@
+/**
+ * A token bucket that holds one second's worth of tokens, stored as the time at which it is full again (the
+ * generic cell rate algorithm, ITU-T I.371).
+ */
+import type { Micros } from '../../model.ts';
+
+const SECOND: Micros = 1_000_000;
+
+/** Takes one token. Returns the new time at which the bucket is full, or null if it is empty. */
+export function takeToken(fullAt: Micros, perSecond: number, now: Micros): Micros | null {
+  const next = Math.max(fullAt, now) + Math.floor(SECOND / perSecond);
+  return next - now > SECOND ? null : next;
+}
+
+/** Immutable map of token buckets by service. */
+export type Buckets = ReadonlyMap<string, Micros>;
+export const FULL: Buckets = new Map();
+
+/** Takes a token for each needed service. Returns the new buckets, or null if any is empty. */
+export function takeTokens(
+  buckets: Buckets,
+  needs: readonly string[],
+  limits: Readonly<Record<string, number>>,
+  now: Micros,
+): Buckets | null {
+  const left = new Map(buckets);
+  for (const service of new Set(needs)) {
+    if (!Object.hasOwn(limits, service)) continue;
+    const fullAt = takeToken(buckets.get(service) ?? 0, limits[service]!, now);
+    if (fullAt === null) return null;
+    left.set(service, fullAt);
+  }
+  return left;
+}

@@ -1,0 +1,64 @@
+/** How this simulator's Raft defaults differ from etcd's. */
+import type { UpstreamDefault } from '../record.ts';
+
+export const RAFT_UPSTREAM_DEFAULTS = [
+  {
+    // etcd.io/docs/v3.6/tuning. raft.go randomizes between one and two election timeouts.
+    id: 'election',
+    modes: ['cp'],
+    whose: 'etcd',
+    flatters: 'this',
+    sets: {
+      own: { electionTimeoutMin: 1_000_000, electionTimeoutMax: 2_000_000, heartbeat: 100_000 },
+    },
+  },
+  {
+    // etcd v3_server.go, linearizableReadLoop: any member gets the read index, waits to apply it, then reads
+    // locally.
+    id: 'reads',
+    modes: ['cp'],
+    whose: 'etcd',
+    flatters: 'this',
+    sets: { own: { reads: 'follower' } },
+  },
+  {
+    // etcd.io/docs/v3.6/op-guide/configuration, --snapshot-count. It was 100,000 up to v3.5.
+    id: 'snapshots',
+    modes: ['cp'],
+    whose: 'etcd',
+    flatters: 'nobody',
+    sets: { own: { snapshotAfter: 10_000 } },
+  },
+  {
+    // etcd config.go, ReqTimeout: 5 s plus two election timeouts.
+    id: 'leaderless',
+    modes: ['cp'],
+    whose: 'etcd',
+    flatters: 'nobody',
+    sets: { own: { requestTimeout: 7_000_000 } },
+  },
+  {
+    // etcd raft.go, Step: with CheckQuorum, a vote request is ignored while `inLease`.
+    id: 'votes',
+    modes: ['cp'],
+    whose: 'etcd',
+    flatters: 'others',
+    sets: { own: { stickyLeader: true } },
+  },
+  {
+    // etcdserver/raft.go, start: a single loop sends ready messages and then writes to disk.
+    id: 'disk',
+    modes: ['cp'],
+    whose: 'etcd',
+    flatters: 'this',
+    sets: { own: { diskStallsLeader: true } },
+  },
+  {
+    // etcd client/v3/retry.go: a write is retried only if it was never sent, as the server does not deduplicate.
+    id: 'retries',
+    modes: ['cp'],
+    whose: 'etcd',
+    flatters: 'this',
+    sets: null,
+  },
+] as const satisfies readonly UpstreamDefault[];

@@ -1,0 +1,61 @@
+/**
+ * State of registers whose data type records each change's result (`Kind.told`). They need no client session: a
+ * repeated or late change is answered from the state. An unfinished change gets a pending reply.
+ */
+import type { KindOf } from '../../datatypes/record.ts';
+import type { Change, Key, Reply, Request, StateMachine } from '../../model.ts';
+
+export interface IdempotentState {
+  readonly inner: object;
+  /** The keys written since the calling wrapper last cleared this list. */
+  changed: readonly Key[];
+}
+
+/** A placeholder reply for a change whose outcome is not known yet. */
+export interface Pending extends Reply {
+  readonly pending: { readonly key: Key; readonly change: Change };
+}
+export const isPending = (reply: Reply): reply is Pending => 'pending' in reply;
+
+/** Returns the reply recorded in the state for a change; null if it has no outcome yet. */
+export function recordedReply(
+  kindOf: KindOf,
+  reply: Reply,
+  { id, key, change }: { readonly id: number; readonly key: Key; readonly change: Change },
+): Reply | null {
+  const { data = null, is } = reply;
+  const result = kindOf(key).told?.({ data, ...(is !== undefined && { is }) }, id, change);
+  if (result === null || result === undefined) return null;
+  if (result === 'ok') return reply;
+  return { ...reply, outcome: result === 'partition-limit' ? 'failed' : 'declined', why: result };
+}
+
+export function createIdempotentMachine<S extends object>(
+  registers: StateMachine<S>,
+  kindOf: KindOf,
+): StateMachine<IdempotentState> {
+  const innerOf = ({ inner }: IdempotentState): S => inner as S;
+  const holding = (inner: S): IdempotentState => ({ inner, changed: [] });
+  return {
+    initial: () => holding(registers.initial()),
+    remembers: (request) =>
+      kindOf(request.op.key).told !== undefined || registers.remembers?.(request) === true,
+    apply(state, request: Request, index, term) {
+      const reply = registers.apply(innerOf(state), request, index, term);
+      const { id, op } = request;
+      if (op.f !== 'update' || reply.outcome !== 'ok' || !kindOf(op.key).told) return reply;
+      const { key, change } = op;
+      const { calls, batches } = kindOf(key);
+      if ((calls || batches) && !state.changed.includes(key))
+        state.changed = [...state.changed, key];
+      return (
+        recordedReply(kindOf, reply, { id, key, change }) ?? { ...reply, pending: { key, change } }
+      );
+    },
+    read: (state, op) => registers.read(innerOf(state), op),
+    clone: (state) => ({ ...state, inner: registers.clone(innerOf(state)) }),
+    snapshot: (state) => registers.snapshot(innerOf(state)),
+    restore: (snapshot) => holding(registers.restore(snapshot)),
+    versions: (state) => registers.versions(innerOf(state)),
+  };
+}

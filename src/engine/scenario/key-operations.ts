@@ -1,0 +1,161 @@
+/** The operations that each key's data type allows, and validation of requests against them. */
+import { KINDS } from '../datatypes/index.ts';
+import type { ActField, ActionSpec } from '../datatypes/record.ts';
+import { unknown } from '../validation/checks.ts';
+import type { ValidationFailure } from '../validation/checks.ts';
+import { refused } from '../validation/problem.ts';
+import type { Change, Content, ChangeFields, Key, Replacement } from '../model.ts';
+import { kindsAmong } from './kinds.ts';
+import type { Intervention, Scenario, ServiceSettings, Workload } from './types.ts';
+
+const kindsOf = kindsAmong(KINDS);
+
+/** The key's type-specific operations. Empty if it takes only `pay` and `add`. */
+export const keyActForms = (
+  service: Pick<ServiceSettings, 'keys'>,
+  key: Key,
+): readonly ActionSpec[] => kindsOf(service)(key).acts ?? [];
+
+/** True if the key is a CRDT, to which register checks do not apply. */
+export const mergesAt = (service: Pick<ServiceSettings, 'keys'>, key: Key): boolean =>
+  kindsOf(service)(key).join !== undefined;
+
+/** True if blind writes are refused: overwriting a CRDT would drop concurrent changes. */
+const refusesWrites = (service: ServiceSettings, key: Key): boolean =>
+  mergesAt(service, key) && !kindsOf(service)(key).mergesWrites;
+
+/** True if the key is checked as a register: it is not a CRDT and does not record each change. */
+export const isRegisterAt = (service: Pick<ServiceSettings, 'keys'>, key: Key): boolean =>
+  !mergesAt(service, key) && kindsOf(service)(key).told === undefined;
+
+/** The value that a reader sees: a number or an ordered list of items. */
+export function readResultOf(
+  service: Pick<ServiceSettings, 'keys'>,
+  key: Key,
+  content: Content,
+): number | null | readonly string[] {
+  const { show } = kindsOf(service)(key);
+  return content.data === null || !show ? content.data : show(content).items;
+}
+
+/** The keys that can receive payments, which are the same as those that can pay. */
+export function payeesOf(service: ServiceSettings): readonly Key[] {
+  const kindOf = kindsOf(service);
+  return Object.keys(service.initial).filter((key) => kindOf(key).calls !== undefined);
+}
+
+/** True if any key records each change's result, which requires a log. */
+export const needsLog = (service: ServiceSettings): boolean =>
+  Object.keys(service.initial).some((key) => kindsOf(service)(key).told !== undefined);
+
+/** True if all keys hold plain numbers, so that a user can reply in a replica's place. */
+export const holdsOnlyNumbers = ({ keys = {} }: Pick<ServiceSettings, 'keys'>): boolean =>
+  Object.keys(keys).length === 0;
+
+/** Validates a change against the key's data type. `path` locates the change for error messages. */
+export function checkChange(
+  service: ServiceSettings,
+  key: Key,
+  change: Change | Replacement,
+  path: string,
+): ValidationFailure | null {
+  const acts = keyActForms(service, key);
+  const { only } = kindsOf(service)(key);
+  if (only?.some((kind) => kind === change.kind)) return null;
+  const names = acts.length > 0 ? acts.map(({ name }) => name) : (only ?? ['pay', 'add']);
+  const isAct = change.kind === 'act';
+  const form = isAct ? acts.find(({ name }) => name === change.name) : undefined;
+  if (form) {
+    const { fields } = change as { fields: ChangeFields };
+    return checkFields(form, fields, payeesOf(service), `${path}.fields`);
+  }
+  const replaces = only !== undefined || (change.kind === 'set' && refusesWrites(service, key));
+  // This data type takes changes only from other services.
+  const isClosed = acts.length === 0 && !only && kindsOf(service)(key).told !== undefined;
+  if (!isAct && acts.length === 0 && !replaces && !isClosed) return null;
+  const received = isAct ? change.name : change.kind;
+  const parameters = { expected: isClosed ? 'check' : names.join(' | '), received };
+  return refused('out-of-range', `${path}.${isAct ? 'name' : 'kind'}`, parameters);
+}
+
+/** Returns the key or service that would fail validation of this intervention; null if it is valid. */
+export function refusedBy(
+  { clients, services }: Pick<Scenario, 'clients' | 'services'>,
+  asked: Intervention,
+): string | null {
+  if (asked.kind === 'switch') return needsLog(services[asked.service]!) ? asked.service : null;
+  if (asked.kind !== 'invoke' && asked.kind !== 'answer') return null;
+  const name = clients.find(({ id }) => id === asked.client)?.service ?? '';
+  const service = services[name];
+  if (!service) return null;
+  if (asked.kind === 'answer')
+    return asked.tells === undefined || holdsOnlyNumbers(service) ? null : name;
+  const { act } = asked;
+  return act.kind === 'change' && checkChange(service, act.key, act.change, '') ? act.key : null;
+}
+
+function checkFields(
+  { fields: known }: ActionSpec,
+  fields: ChangeFields,
+  keys: readonly Key[],
+  path: string,
+): ValidationFailure | null {
+  const unknownField = Object.keys(fields).find(
+    (name) => !known.some((field) => field.name === name),
+  );
+  if (unknownField !== undefined) return refused('unknown-field', `${path}.${unknownField}`);
+  for (const field of known) {
+    const at = `${path}.${field.name}`;
+    if (!Object.hasOwn(fields, field.name)) return refused('missing', at);
+    const received = fields[field.name]!;
+    if (field.is === 'key' && typeof received === 'string') {
+      if (keys.includes(received)) continue;
+      return unknown('key', received, at);
+    }
+    const expected = misfit(field, received);
+    if (expected === null) continue;
+    return refused(typeof received === 'number' ? 'out-of-range' : 'wrong-type', at, {
+      expected,
+      received: typeof received === 'number' ? received : JSON.stringify(received),
+    });
+  }
+  return null;
+}
+
+/** Returns what the field expects if `value` is invalid; null if it is valid. */
+function misfit({ is }: ActField, value: string | number): string | null {
+  if (is === 'text' || is === 'key')
+    return typeof value === 'string' && value !== '' ? null : 'string';
+  if (typeof value === 'string') return 'whole';
+  const least = is === 'count' ? 1 : 0;
+  return value >= least ? null : `>=${least}`;
+}
+
+/**
+ * Validates a workload against its keys' data types. Workloads only pay and add, so structured data is read-only
+ * for them and CRDTs cannot be overwritten.
+ */
+export function checkWorkload(
+  service: ServiceSettings,
+  workload: Workload,
+  path: string,
+): ValidationFailure | null {
+  const { keys, readShare, blind = false, payees, change = 'pay', payMax, writesTime } = workload;
+  if (writesTime && !blind)
+    return refused('out-of-range', `${path}.blind`, { expected: 'true', received: 'false' });
+  if (writesTime && payMax !== 0)
+    return refused('out-of-range', `${path}.payMax`, { expected: '0', received: payMax });
+  if (readShare === 1) return null;
+  const takes = ({ name }: ActionSpec): boolean => payees !== undefined && name === 'pay-to';
+  const bars = (forms: readonly ActionSpec[]): boolean => forms.length > 0 && !forms.some(takes);
+  if (keys.some((key) => bars(keyActForms(service, key))))
+    return refused('out-of-range', `${path}.readShare`, { expected: '1', received: readShare });
+  const only = keys.flatMap((key) => kindsOf(service)(key).only?.join(' | ') ?? []);
+  const expected = only.find((kinds) => !kinds.includes(change));
+  if (expected) return refused('out-of-range', `${path}.change`, { expected, received: change });
+  const forbidsBlind = payees !== undefined || only.length > 0;
+  const refuses = workload.removeShare ? mergesAt : refusesWrites;
+  return blind && (forbidsBlind || keys.some((key) => refuses(service, key)))
+    ? refused('out-of-range', `${path}.blind`, { expected: 'false', received: 'true' })
+    : null;
+}

@@ -1,0 +1,55 @@
+/** Converts a replica's state when its service switches mode during a run. */
+import type { ModeSwitchContext } from '../datatypes/record.ts';
+import type { ModeTransition } from '../kernel/spec.ts';
+import { INITIAL } from '../model.ts';
+import type { HeldVersion, Micros } from '../model.ts';
+import type { ProtocolSetup } from '../protocol/record.ts';
+import { protocolSetup } from './protocol-setup.ts';
+import { protocolNamed } from './plain-parts.ts';
+import type { FullEngineParts } from './plain-parts.ts';
+import type { ResolvedService } from './presets.ts';
+import type { Scenario } from './types.ts';
+
+/** Applies each data type's `move` hook to a replica's versions, including keys that were never written. */
+function migrateVersions(
+  versions: readonly HeldVersion[],
+  { kindOf, initial }: ProtocolSetup,
+  moving: ModeSwitchContext,
+): readonly HeldVersion[] {
+  const keys = Object.keys(initial).filter((key) => kindOf(key).move);
+  if (keys.length === 0) return versions;
+  const others = versions.filter(({ key }) => !keys.includes(key));
+  const own = keys.map((key): HeldVersion => {
+    const kind = kindOf(key);
+    const held = versions.find((version) => version.key === key);
+    const value = held?.value ?? { id: INITIAL, ...kind.initial(initial[key]!) };
+    // The value is mergeable, so its stamp is not used for ordering.
+    const version = held ?? { key, stamp: [0, 0] as const };
+    return { ...version, value: { ...value, ...kind.move!(value, moving) } };
+  });
+  return [...others, ...own];
+}
+
+/** Builds the state conversion for a mode switch at `at`. `service` has the new mode. */
+export type ModeSwitch = (
+  parts: FullEngineParts,
+  service: ResolvedService,
+  scenario: Scenario,
+  draw: ProtocolSetup['draw'],
+  at: Micros,
+) => ModeTransition;
+
+export const modeSwitch: ModeSwitch = (parts, service, scenario, draw, at) => {
+  const kindOf = parts.kindsOf(service.settings);
+  const now = protocolSetup(service, scenario, { draw, kindOf });
+  const { enter, agreesBy: to } = protocolNamed(parts, service.protocol);
+  const entering = enter(now, at);
+  return (was) => {
+    const before = was.protocol.name;
+    if (before === service.protocol) return entering.again;
+    const previousSetup = protocolSetup(service, scenario, { protocol: before, draw, kindOf });
+    const versions = protocolNamed(parts, before).leave(was, previousSetup);
+    const moving = { replica: was.id, copies: now.hosts.length, since: at, to };
+    return entering.from(was.id, migrateVersions(versions, now, moving));
+  };
+};

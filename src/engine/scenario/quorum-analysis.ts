@@ -1,0 +1,189 @@
+/**
+ * Analyses a Dynamo service's configuration without running it: quorum sizes, their guaranteed overlap, and who
+ * can still read and write under each named cut once it is detected. A test compares this with simulated runs.
+ */
+import type { Key } from '../model.ts';
+import { dynamo } from '../protocol/dynamo/dynamo.ts';
+import { requirement } from '../protocol/dynamo/levels.ts';
+import type { Requirement } from '../protocol/dynamo/levels.ts';
+import { regionOf } from '../protocol/dynamo/placement.ts';
+import {
+  fewestShared,
+  leastOverlap,
+  quorumAbilitiesOf,
+  walkUnder,
+} from '../protocol/dynamo/quorum-math.ts';
+import type { PreferenceList } from '../protocol/dynamo/ring.ts';
+import type { DynamoConfig } from '../protocol/dynamo/types.ts';
+import { resolveDynamoConfig } from '../protocol/dynamo/resolve-config.ts';
+import type { ReadWriteAbility } from '../protocol/record.ts';
+import { protocolSetup } from './protocol-setup.ts';
+import { resolveService } from './presets.ts';
+import { sidesOf } from './sides.ts';
+import type { ConsistencyLevelName, Scenario } from './types.ts';
+
+/** How many replicas a consistency level needs, and where. */
+export interface LevelRequirement {
+  readonly need: number;
+  readonly where: 'anywhere' | 'own-region' | 'every-region';
+}
+
+/** One replica of the key, marked if it is in the least-overlapping write or read quorum. */
+export interface QuorumReplica {
+  readonly host: string;
+  readonly region: string;
+  readonly write: boolean;
+  readonly read: boolean;
+}
+
+/** Hosts on one side of a partition that can serve the same operations. */
+export interface HostGroupAbility {
+  readonly hosts: readonly string[];
+  readonly powers: ReadWriteAbility;
+}
+
+export interface SideAbility {
+  readonly name: string;
+  /** Number of the key's owners on this side. `standIns` counts the usable fallback hosts. */
+  readonly copies: number;
+  readonly standIns: number;
+  readonly parts: readonly HostGroupAbility[];
+}
+
+export interface CutAbility {
+  readonly id: string;
+  /** The sides, smallest first. There is one if the cut partitions nothing. */
+  readonly sides: readonly SideAbility[];
+}
+
+/** The replication factor N. */
+export interface ReplicationFactor {
+  readonly count: number;
+  /** The maximum for `count`: the number of hosts, in total or in the smallest region. */
+  readonly most: number;
+  readonly where: 'anywhere' | 'every-region';
+}
+
+export interface QuorumAnalysis {
+  readonly kept: ReplicationFactor;
+  readonly copies: readonly QuorumReplica[];
+  readonly write: LevelRequirement;
+  readonly read: LevelRequirement;
+  /** The number of replicas that any write and later read must share, unless fallbacks are used. */
+  readonly shared: number;
+  /** The overlap if both are coordinated in one region. Exceeds `shared` only for LOCAL levels. */
+  readonly sharedAtHome: number;
+  /** True if a sloppy quorum may count hosts that do not own the key. */
+  readonly standIns: boolean;
+  readonly cuts: readonly CutAbility[];
+}
+
+/** Analyses the quorums of service `id` for `key`, which matters if not every host stores it. */
+export function quorumAnalysisOf(scenario: Scenario, id: string, key: Key): QuorumAnalysis {
+  const service = resolveService(id, scenario.services[id]!);
+  const config = resolveDynamoConfig(protocolSetup(service, scenario, { protocol: dynamo.name }));
+  const walk = walkUnder(config, key);
+  const { write, read, shared, sharedAtHome } = leastSharing(config, walk);
+  const of = { config, walk, hosts: service.hosts };
+  return {
+    kept: replicationFactorOf(config),
+    copies: quorumReplicasOf(of, write, read),
+    write: levelRequirementOf(config.write, write),
+    read: levelRequirementOf(config.read, read),
+    shared,
+    sharedAtHome,
+    standIns: config.quorum === 'sloppy' && walk.standIns.length > 0,
+    cuts: scenario.cuts.map((cut) => ({
+      id: cut.id,
+      sides: sidesOf(scenario, cut.fibres)
+        .map((side) => sideAbility(of, side.name, side.hosts))
+        .filter(({ parts }) => parts.length > 0)
+        .sort((a, b) => a.copies - b.copies),
+    })),
+  };
+}
+
+interface Configured {
+  readonly config: DynamoConfig;
+  readonly walk: PreferenceList;
+  readonly hosts: readonly string[];
+}
+
+function replicationFactorOf(config: DynamoConfig): ReplicationFactor {
+  const { n, perRegion, outside } = config;
+  const members = config.members.filter((member) => !outside.includes(member));
+  if (perRegion === null) return { count: n, most: members.length, where: 'anywhere' };
+  const machines = new Map<string, number>();
+  for (const region of members.map(regionOf(config))) {
+    machines.set(region, (machines.get(region) ?? 0) + 1);
+  }
+  return { count: perRegion, most: Math.min(...machines.values()), where: 'every-region' };
+}
+
+/** Finds the write region and read region whose quorums overlap least, since levels may be local. */
+function leastSharing(config: DynamoConfig, { owners }: PreferenceList) {
+  const region = regionOf(config);
+  const regions = [...new Set(config.members.map(region))];
+  const asked = (level: ConsistencyLevelName | number): Requirement[] =>
+    regions.map((local) => requirement(level, owners, region, local));
+  const [writes, reads] = [asked(config.write), asked(config.read)];
+  const sharing = (write: Requirement, read: Requirement) => ({
+    write,
+    read,
+    shared: fewestShared(write, read, owners.length),
+  });
+  const least = writes
+    .flatMap((write) => reads.map((read) => sharing(write, read)))
+    .reduce((fewest, each) => (each.shared < fewest.shared ? each : fewest));
+  const atHome = writes.map((write, local) => sharing(write, reads[local]!).shared);
+  return { ...least, sharedAtHome: Math.min(...atHome) };
+}
+
+function levelRequirementOf(
+  level: ConsistencyLevelName | number,
+  required: Requirement,
+): LevelRequirement {
+  const need = required.reduce((sum, share) => sum + share.need, 0);
+  if (level === 'EACH_QUORUM') return { need, where: 'every-region' };
+  const own = level === 'LOCAL_ONE' || level === 'LOCAL_QUORUM';
+  return { need, where: own ? 'own-region' : 'anywhere' };
+}
+
+function quorumReplicasOf(
+  { config, walk, hosts }: Configured,
+  write: Requirement,
+  read: Requirement,
+) {
+  const region = regionOf(config);
+  // Sort by host order, which users see, rather than ring order.
+  const owners = [...walk.owners].sort((a, b) => a - b);
+  const covers = leastOverlap(write, read, owners, region);
+  return owners.map((owner) => ({
+    host: hosts[owner]!,
+    region: region(owner),
+    write: covers.write.includes(owner),
+    read: covers.read.includes(owner),
+  }));
+}
+
+function sideAbility(
+  { config, walk, hosts }: Configured,
+  name: string,
+  joined: readonly string[],
+): SideAbility {
+  const here = config.members.filter((member) => joined.includes(hosts[member]!));
+  const parts: { hosts: string[]; powers: ReadWriteAbility }[] = [];
+  for (const coordinator of here) {
+    const powers = quorumAbilitiesOf(config, walk, coordinator, (replica) =>
+      here.includes(replica),
+    );
+    const alike = parts.find(
+      (part) => part.powers.read === powers.read && part.powers.write === powers.write,
+    );
+    if (alike) alike.hosts.push(hosts[coordinator]!);
+    else parts.push({ hosts: [hosts[coordinator]!], powers });
+  }
+  const copies = walk.owners.filter((owner) => here.includes(owner)).length;
+  const idle = config.quorum === 'sloppy' ? here.length - copies : 0;
+  return { name, copies, standIns: Math.min(idle, walk.owners.length - copies), parts };
+}

@@ -1,0 +1,53 @@
+/** Predicts whether a replica would serve a read now, from its state and the peers it can reach. */
+import type { ReplicaView, Slot } from '../kernel/ports.ts';
+import { formsMajority } from '../measure/voters.ts';
+import type { Key, Micros } from '../model.ts';
+import type { ProtocolSetup, RunningRecord } from '../protocol/record.ts';
+
+/** A replica would serve the read. `age` is the staleness bound it would state, if any. */
+export interface ReplicaReadStatus {
+  readonly age?: Micros;
+}
+
+/** A service's current protocol record and setup. */
+interface ActiveProtocol {
+  readonly record: RunningRecord;
+  readonly ground: ProtocolSetup;
+}
+
+interface LiveQueries {
+  /** The live replicas that `slot` can reach, including itself. */
+  readonly reachedFrom: (slot: Slot) => readonly ReplicaView[];
+  /** The replica's monotonic clock. */
+  readonly steady: (slot: Slot) => Micros;
+}
+
+/** Returns a function that gives a replica's read status for `key`, or null if it would refuse. */
+export function readStatusAt(
+  { record, ground: setup }: ActiveProtocol,
+  key: Key,
+  { reachedFrom, steady }: LiveQueries,
+): (replica: ReplicaView) => ReplicaReadStatus | null {
+  // Cache by reachable set, which all replicas on one side of a partition share.
+  const known = new Map<string, readonly boolean[]>();
+  const canReadAmong = (reached: readonly ReplicaView[]): readonly boolean[] => {
+    const ids = reached.map(({ id }) => id);
+    const name = ids.join();
+    const found = known.get(name);
+    if (found) return found;
+    const powers = record.powers?.(setup, key, ids);
+    const decides = !powers && (record.readsAlone?.(setup) === true || formsMajority(reached, key));
+    const can = powers?.map(({ read }) => read) ?? ids.map(() => decides);
+    known.set(name, can);
+    return can;
+  };
+  return (replica) => {
+    const { slot, state } = replica;
+    const reached = reachedFrom(slot);
+    const at = reached.indexOf(replica);
+    if (!state || at < 0 || !canReadAmong(reached)[at]) return null;
+    const age = record.age?.(setup, state, steady(slot));
+    if (age === null) return null;
+    return age === undefined ? {} : { age };
+  };
+}

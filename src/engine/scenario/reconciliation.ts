@@ -1,0 +1,131 @@
+/**
+ * Reconciles replies with balances in a system that approves payments first. Conflicts are found per payment.
+ * Their amounts always add up to `told` (from replies alone) minus `covered` (from balances alone).
+ */
+import { paymentsOf } from '../datatypes/flow/record.ts';
+import { ledgerOf } from '../datatypes/ledger/record.ts';
+import type { OperationRecord } from '../history/history.ts';
+import type { Key, Micros, OperationId } from '../model.ts';
+import { booksIn } from './balances.ts';
+import type { AccountBook, LedgerSource, PaymentMethod } from './balances.ts';
+
+export const CONFLICT_KINDS = [
+  'below-zero', // Several payments spent the same money.
+  'forgotten', // Acknowledged but overwritten, so never debited.
+  'declined', // Acknowledged, then declined by the bank.
+  'waiting', // Acknowledged but not yet booked.
+  'untold', // Booked but never acknowledged.
+  'late', // Missed its batch but has been paid since.
+] as const;
+export type ConflictKind = (typeof CONFLICT_KINDS)[number];
+
+export interface Paid {
+  readonly id: OperationId;
+  readonly client: string;
+  readonly site: string;
+  readonly at: Micros;
+  /** Amount in rupees; negative for a deposit. */
+  readonly amount: number;
+}
+
+export interface Conflict {
+  readonly kind: ConflictKind;
+  readonly way: PaymentMethod;
+  readonly key: Key;
+  /** The payment. For `below-zero`, all payments that some payer had not seen, in order. */
+  readonly payments: readonly Paid[];
+  /** This conflict's contribution to `told` minus `covered`. */
+  readonly rupees: number;
+  /** For `below-zero`: the balance before these payments. */
+  readonly from?: number;
+  /** For `late`: when the payment was settled. */
+  readonly paidAt?: Micros;
+}
+
+export interface Reconciliation {
+  readonly conflicts: readonly Conflict[];
+  /** Total of the acknowledged payments, in rupees. */
+  readonly told: number;
+  /** Total debited from accounts, excluding overdrafts, in rupees. */
+  readonly covered: number;
+}
+
+/** A payment accepted this shortly before a batch is not late if it takes the next one. */
+const BATCH_GRACE: Micros = 1_000_000;
+
+export function paymentAmountOf({ op }: OperationRecord): number {
+  if (op.f !== 'update' || op.change.kind === 'act') return 0;
+  return op.change.kind === 'pay' ? op.change.amount : -op.change.amount;
+}
+
+const sum = (numbers: readonly number[]): number => numbers.reduce((all, each) => all + each, 0);
+
+type Discrepancy = Omit<Conflict, 'way' | 'key' | 'payments'> & { of: readonly OperationRecord[] };
+
+function discrepancyOf(
+  one: OperationRecord,
+  { booked, mayCome, every = Infinity }: AccountBook,
+): Discrepancy | null {
+  const { fate, batch = 0 } = booked.get(one.id) ?? {};
+  const [of, rupees] = [[one], paymentAmountOf(one)];
+  if (one.outcome !== 'ok')
+    return fate === 'taken' ? { kind: 'untold', of, rupees: -rupees } : null;
+  if (fate === 'refused') return { kind: 'declined', of, rupees };
+  if (fate !== 'taken') return { kind: mayCome(one.id) ? 'waiting' : 'forgotten', of, rupees };
+  const isLate = batch - one.invokedAt > every + BATCH_GRACE;
+  return isLate ? { kind: 'late', of, rupees: 0, paidAt: batch } : null;
+}
+
+/** The balance below which an account is overdrawn: 0, or its initial balance if that was negative. */
+const floorOf = (first: number): number => Math.min(0, first);
+
+function belowZero({ asked, booked, first }: AccountBook): Discrepancy | null {
+  const taken = asked.filter(({ id }) => booked.get(id)?.fate === 'taken');
+  const left = first - sum(taken.map(paymentAmountOf));
+  const short = floorOf(first) - left;
+  if (short <= 0) return null;
+  const lastOfEach = new Map(taken.map((one) => [one.replica, one]));
+  const knew = [...lastOfEach.values()].map(
+    ({ seen }) => new Set(seen && ledgerOf(seen).entries.map(({ id }) => id)),
+  );
+  const of = taken.filter(({ id }) => knew.some((ids) => !ids.has(id)));
+  return { kind: 'below-zero', of, rupees: short, from: left + sum(of.map(paymentAmountOf)) };
+}
+
+/** Reconciles `books` (default: all accounts). Conflicts are sorted by kind, then by first payment. */
+export function reconcile(
+  run: LedgerSource,
+  books: readonly AccountBook[] = booksIn(run),
+): Reconciliation {
+  const { clients, sites } = run.scenario;
+  const paid = (one: OperationRecord): Paid => ({
+    id: one.id,
+    client: clients[one.client]!.id,
+    site: sites[one.place]!.id,
+    at: one.invokedAt,
+    amount: paymentAmountOf(one),
+  });
+  const conflicts = books.flatMap((book) =>
+    [belowZero(book), ...book.asked.map((one) => discrepancyOf(one, book))]
+      .filter((found) => found !== null)
+      .map(({ of, ...found }): Conflict => {
+        return { ...found, way: book.way, key: book.key, payments: of.map(paid) };
+      }),
+  );
+  const rank = ({ kind }: Conflict): number => CONFLICT_KINDS.indexOf(kind);
+  const answered = books.flatMap(({ asked }) => asked.filter(({ outcome }) => outcome === 'ok'));
+  return {
+    conflicts: conflicts.sort((a, b) => rank(a) - rank(b) || a.payments[0]!.at - b.payments[0]!.at),
+    told: sum(answered.map(paymentAmountOf)),
+    covered: sum(books.map(({ first, balance }) => first - Math.max(floorOf(first), balance))),
+  };
+}
+
+export const rupeesOf = (conflicts: readonly Conflict[]): number =>
+  sum(conflicts.map(({ rupees }) => rupees));
+
+/** True if the terminal's reply says that it approved this sale offline. */
+export const wasOffline = ({ id, reply }: OperationRecord): boolean =>
+  paymentsOf({ data: null, is: reply?.is ?? [] }).some(
+    (sale) => sale.id === id && sale.stage === 'offline',
+  );

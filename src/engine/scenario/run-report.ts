@@ -1,0 +1,105 @@
+/**
+ * Checks a run's history against each consistency model and the wallet rules, adding what replica state shows
+ * about convergence.
+ */
+import { judgeDomain } from '../checker/domain/judge.ts';
+import type { DomainJudged, Scope } from '../checker/domain/judge.ts';
+import { modelReportOf } from '../checker/model-report.ts';
+import type { ModelReport, ModelReportOptions } from '../checker/model-report.ts';
+import type { ReplicaConvergence } from '../checker/weak/agreement.ts';
+import { ByKey } from '../history/by-key.ts';
+import type { LostWrite, Measures } from '../measure/measures.ts';
+import type { Micros } from '../model.ts';
+import { isRegisterAt, mergesAt } from './key-operations.ts';
+import { settlingTime } from './settling.ts';
+import type { Faults, Simulation } from './simulation.ts';
+import type { Mode, Scenario } from './types.ts';
+
+/** Causes of lost writes that are the normal result of last-write-wins. */
+const CONFLICT_LOSSES: ReadonlySet<LostWrite['cause']> = new Set(['concurrent-lww', 'skew']);
+
+export function modelReportOfRun(
+  simulation: Simulation,
+  options: ModelReportOptions = {},
+): ModelReport {
+  const convergence = convergenceStatusOf(simulation, simulation.measures());
+  return modelReportOf(simulation.history, { copies: convergence, ...options });
+}
+
+export function domainOfRun({
+  history,
+  scenario,
+}: Pick<Simulation, 'history' | 'scenario'>): DomainJudged {
+  const { services } = scenario;
+  const where = (holds: typeof isRegisterAt): Scope => {
+    const known = new ByKey<boolean>();
+    return ({ service, op: { key } }) => {
+      const found = known.get(service, key) ?? holds(services[service] ?? {}, key);
+      known.set(service, key, found);
+      return found;
+    };
+  };
+  return judgeDomain(history, (service, key) => services[service]?.initial[key] ?? 0, {
+    // CRDTs are exempt, since they keep both of two changes made from one version.
+    doubleBooking: where(isRegisterAt),
+    // Payments and orders are exempt: they draw on an account elsewhere, not on their own key.
+    overselling: where((service, key) => isRegisterAt(service, key) || mergesAt(service, key)),
+  });
+}
+
+/** A run's state at one moment, taken from the simulation or from the page. */
+export interface RunSnapshot {
+  readonly now: Micros;
+  readonly scenario: Scenario;
+  /** The service's current mode. */
+  mode(service: string): Mode;
+  /** By link: the position of its cut, or negative if it is intact. */
+  readonly cuts: readonly number[];
+  readonly faults: Pick<Faults, 'blocked' | 'held' | 'fibres' | 'hosts'>;
+  readonly replicas: readonly { readonly up: boolean; readonly paused: boolean }[];
+}
+
+/** True if nothing is cut, blocked, held, paused or down. */
+function isFaultFree({ cuts, faults, replicas }: RunSnapshot): boolean {
+  return (
+    cuts.every((place) => place < 0) &&
+    faults.blocked.length + faults.held.length === 0 &&
+    replicas.every(({ up, paused }) => up && !paused)
+  );
+}
+
+/** True if no intervention is adding link delay, loss or disk latency. */
+const isQuick = ({ faults: { fibres, hosts } }: RunSnapshot): boolean =>
+  Object.keys(fibres).length === 0 &&
+  Object.values(hosts).every(({ diskExtra }) => diskExtra === 0);
+
+/**
+ * Whether the replicas should have converged and have, and which writes were lost. `end` overrides the scenario's
+ * duration.
+ */
+export function convergenceStatusOf(
+  snapshot: RunSnapshot,
+  {
+    convergedAt,
+    stuckSince,
+    lostWrites,
+  }: Pick<Measures, 'convergedAt' | 'stuckSince' | 'lostWrites'>,
+  end: Micros = snapshot.scenario.duration,
+): ReplicaConvergence {
+  const { now, scenario } = snapshot;
+  const hadTime = (since: Micros): boolean =>
+    now - since >= settlingTime(scenario, (service) => snapshot.mode(service));
+  return {
+    // Convergence is due only at the end of a run, with no faults active and enough time to settle.
+    due:
+      isFaultFree(snapshot) &&
+      isQuick(snapshot) &&
+      now >= end &&
+      stuckSince !== null &&
+      hadTime(stuckSince),
+    converged: convergedAt !== null,
+    forgotten: lostWrites
+      .filter(({ cause }) => !CONFLICT_LOSSES.has(cause))
+      .map(({ version }) => version),
+  };
+}

@@ -1,0 +1,293 @@
+/** Properties that the swarm checks for Dynamo. */
+import { FIRST_STAMP, compareStamps } from '../../causality/stamp.ts';
+import type { Stamp } from '../../causality/stamp.ts';
+import { asOf } from '../../history/as-of.ts';
+import type { Key, VersionId } from '../../model.ts';
+import { requirement } from '../../protocol/dynamo/levels.ts';
+import type { Requirement } from '../../protocol/dynamo/levels.ts';
+import { regionOf } from '../../protocol/dynamo/placement.ts';
+import { fewestShared, walkUnder } from '../../protocol/dynamo/quorum-math.ts';
+import type { DynamoRecord } from '../../protocol/dynamo/types.ts';
+import { resolveDynamoConfig } from '../../protocol/dynamo/resolve-config.ts';
+import type { DynamoScenarioSettings } from '../../protocol/dynamo/settings-schema.ts';
+import { protocolSetup } from '../../scenario/protocol-setup.ts';
+import { mergesAny } from '../../scenario/kinds.ts';
+import type { Simulation } from '../../scenario/simulation.ts';
+import type { ConsistencyLevelName } from '../../scenario/types.ts';
+import { missingIn } from '../../scenario/missing.ts';
+import { answeredAfterRecovery } from '../property.ts';
+import type { SwarmConditions, SwarmObservation, SwarmProperty } from '../property.ts';
+
+const dynamoSettings = ({ service }: SwarmConditions): DynamoScenarioSettings =>
+  service.settings.dynamo ?? {};
+
+/** Checks read-your-writes and monotonic reads only: other clients' writes may arrive out of order. */
+const ownWritesStayed = ({ simulation }: SwarmObservation): boolean =>
+  simulation.scenario.clients.every((_, client) => {
+    const session = simulation.session(client);
+    const broken = session['read-your-writes'].violations + session['monotonic-reads'].violations;
+    return broken === 0;
+  });
+
+const noSkew = ({ scenario, faults }: SwarmConditions): boolean =>
+  !faults.has('skew') &&
+  scenario.hosts.every(
+    ({ clockOffset = 0, clockDrift = 0 }) => clockOffset === 0 && clockDrift === 0,
+  );
+const noRetries = ({ scenario }: SwarmConditions): boolean =>
+  scenario.clients.every(({ retries = 0 }) => retries === 0);
+
+/** True if no client resends on timeout, so each reply belongs to the client's last attempt. */
+const noResends = ({ scenario }: SwarmConditions): boolean =>
+  scenario.clients.every(({ retryAfter }) => retryAfter === undefined);
+
+/** True if no read returns the value of a failed write. */
+function refusedHadNoEffect({ simulation }: SwarmObservation): boolean {
+  return simulation.history.every(({ seen }) => {
+    const made = seen && simulation.operation(seen.id);
+    return made?.outcome !== 'failed';
+  });
+}
+
+/** True if no read invoked after an update completed returns the version that the update replaced. */
+function replacedWhatTheySaw({ simulation }: SwarmObservation): boolean {
+  const replacedAt = new Map<string, number>();
+  const named = (key: Key, version: VersionId): string => `${key}/${version}`;
+  for (const { op, outcome, seen, finishedIndex } of simulation.history) {
+    if (op.f !== 'update' || outcome !== 'ok' || !seen) continue;
+    const name = named(op.key, seen.id);
+    replacedAt.set(name, Math.min(finishedIndex, replacedAt.get(name) ?? Infinity));
+  }
+  return simulation.history.every(({ op, outcome, seen, invokedIndex }) => {
+    if (op.f !== 'read' || outcome !== 'ok' || !seen) return true;
+    return invokedIndex < (replacedAt.get(named(op.key, seen.id)) ?? Infinity);
+  });
+}
+
+/** The distinct stamps that coordinators assigned to each version, sorted. */
+function stampsByVersion({ replicas }: Simulation): ReadonlyMap<VersionId, readonly Stamp[]> {
+  const dates = new Map<VersionId, readonly Stamp[]>();
+  for (const { journal } of replicas) {
+    for (const record of journal as readonly DynamoRecord[]) {
+      if (record.kind !== 'applied') continue;
+      const { value, stamp } = record.version;
+      const known = dates.get(value.id) ?? [];
+      const isKnown = known.some((date) => compareStamps(date, stamp) === 0);
+      if (!isKnown) dates.set(value.id, [...known, stamp].toSorted(compareStamps));
+    }
+  }
+  return dates;
+}
+
+/** True if every write was applied under a single stamp, however often it was retried. */
+const tookEffectOnce = ({ simulation }: SwarmObservation): boolean =>
+  [...stampsByVersion(simulation).values()].every(({ length }) => length === 1);
+
+/** True if no read returns an older version than a read that completed before it began. */
+function neverWentBack({ simulation }: SwarmObservation): boolean {
+  const dates = stampsByVersion(simulation);
+  const reads = simulation.history.filter(({ op, outcome }) => op.f === 'read' && outcome === 'ok');
+  const over = reads.toSorted((a, b) => a.finishedIndex - b.finishedIndex);
+  const newest = new Map<Key, Stamp>();
+  let next = 0;
+  return reads.every(({ op: { key }, seen, invokedIndex }) => {
+    for (; over[next]!.finishedIndex < invokedIndex; next++) {
+      const { op, seen: returned } = over[next]!;
+      const [date = FIRST_STAMP] = dates.get(returned!.id) ?? [];
+      if (compareStamps(date, newest.get(op.key) ?? FIRST_STAMP) > 0) newest.set(op.key, date);
+    }
+    // If a version has several stamps, give it the benefit of the doubt and use the newest.
+    const date = dates.get(seen!.id)?.at(-1) ?? FIRST_STAMP;
+    return compareStamps(date, newest.get(key) ?? FIRST_STAMP) >= 0;
+  });
+}
+
+/** True if every read reflects all operations acknowledged before the as-of time that it reports. */
+function withinReportedStaleness({ simulation }: SwarmObservation): boolean {
+  const dates = stampsByVersion(simulation);
+  const answers = simulation.history.filter(({ outcome }) => outcome === 'ok');
+  const over = answers.toSorted((a, b) => a.finishedAt - b.finishedAt);
+  const dated = answers.flatMap((record) => {
+    const at = asOf(record);
+    return at === undefined ? [] : [{ at, record }];
+  });
+  const newest = new Map<Key, Stamp>();
+  let next = 0;
+  return dated
+    .toSorted((a, b) => a.at - b.at)
+    .every(({ at, record: { op, seen } }) => {
+      for (; next < over.length && over[next]!.finishedAt < at; next++) {
+        const { id, op: before, seen: returned } = over[next]!;
+        const [date = FIRST_STAMP] = dates.get(before.f === 'read' ? returned!.id : id) ?? [];
+        if (compareStamps(date, newest.get(before.key) ?? FIRST_STAMP) > 0)
+          newest.set(before.key, date);
+      }
+      // If a version has several stamps, give it the benefit of the doubt and use the newest.
+      const date = dates.get(seen!.id)?.at(-1) ?? FIRST_STAMP;
+      return compareStamps(date, newest.get(op.key) ?? FIRST_STAMP) >= 0;
+    });
+}
+
+/** A key's replicas (all keys have equally many), and the read and write quorums for each region. */
+function quorumsOf({ service, scenario }: SwarmConditions) {
+  const config = resolveDynamoConfig(protocolSetup(service, scenario));
+  const { owners } = walkUnder(config, '');
+  const region = regionOf(config);
+  const regions = [...new Set(config.members.map(region))];
+  const asked = (level: ConsistencyLevelName | number): Requirement[] =>
+    regions.map((local) => requirement(level, owners, region, local));
+  return { owners, writes: asked(config.write), reads: asked(config.read) };
+}
+
+/** True if every quorum of the `first` kind shares a home replica with every one of the `second`. */
+function quorumsIntersect(
+  conditions: SwarmConditions,
+  first: 'reads' | 'writes',
+  second: 'reads' | 'writes',
+): boolean {
+  const { owners, ...asked } = quorumsOf(conditions);
+  const meet = (one: Requirement, other: Requirement): boolean =>
+    fewestShared(one, other, owners.length) > 0;
+  return (
+    conditions.service.quorum === 'strict' &&
+    asked[first].every((one) => asked[second].every((other) => meet(one, other)))
+  );
+}
+
+/**
+ * R + W > N over a key's home replicas, so every read reaches a replica of each acknowledged write. Freshness also
+ * needs equal clocks: a write stamped by a slow clock may have been discarded.
+ */
+const quorumsMeet = (conditions: SwarmConditions): boolean =>
+  quorumsIntersect(conditions, 'writes', 'reads');
+
+/** True if no consistency level needs more replicas than exist. */
+const canBeMet = (conditions: SwarmConditions): boolean => {
+  const { writes, reads } = quorumsOf(conditions);
+  return [...writes, ...reads].flat().every(({ need, of }) => need <= of);
+};
+
+/**
+ * True if a replica that missed a write will eventually get it. Hints alone are not enough after a crash, which
+ * loses them, or a switch from Raft, which never had them.
+ */
+const repairs = (conditions: SwarmConditions): boolean => {
+  const { antiEntropyInterval = 1, hintedHandoff } = dynamoSettings(conditions);
+  const forgets = conditions.faults.has('crash') || conditions.faults.has('switch');
+  return antiEntropyInterval > 0 || (hintedHandoff !== false && !forgets);
+};
+
+export const DYNAMO_PROPERTIES: readonly SwarmProperty[] = [
+  {
+    name: 'quorum-reads-are-fresh',
+    protocol: 'dynamo',
+    kind: 'safety',
+    given: (conditions) =>
+      quorumsMeet(conditions) &&
+      noSkew(conditions) &&
+      noRetries(conditions) &&
+      dynamoSettings(conditions).commitLog !== 'periodic',
+    kept: ({ simulation }) => simulation.measures().staleReads === 0,
+  },
+  {
+    name: 'reads-never-go-back',
+    protocol: 'dynamo',
+    kind: 'safety',
+    // Any two read quorums intersect, and a read repairs its whole quorum before replying.
+    given: (conditions) =>
+      quorumsIntersect(conditions, 'reads', 'reads') &&
+      conditions.service.readRepair === 'blocking' &&
+      dynamoSettings(conditions).commitLog !== 'periodic',
+    kept: neverWentBack,
+  },
+  {
+    name: 'changes-replace-what-they-saw',
+    protocol: 'dynamo',
+    kind: 'safety',
+    // Holds despite clock skew, because the coordinator picks a stamp above the one it read.
+    given: (conditions) =>
+      quorumsMeet(conditions) &&
+      noRetries(conditions) &&
+      dynamoSettings(conditions).stamp !== 'client' &&
+      dynamoSettings(conditions).bareClock !== true &&
+      dynamoSettings(conditions).commitLog !== 'periodic',
+    kept: replacedWhatTheySaw,
+  },
+  {
+    name: 'own-writes-stay',
+    protocol: 'dynamo',
+    kind: 'safety',
+    // Requires that each client uses only its own local replica.
+    given: (conditions) =>
+      conditions.service.mode === 'ap' &&
+      quorumsOf(conditions).owners.length === conditions.service.hosts.length &&
+      !conditions.faults.has('crash') &&
+      noSkew(conditions),
+    kept: ownWritesStayed,
+  },
+  {
+    name: 'refused-had-no-effect',
+    protocol: 'dynamo',
+    kind: 'safety',
+    given: noResends,
+    kept: refusedHadNoEffect,
+  },
+  {
+    name: 'changes-happen-once',
+    protocol: 'dynamo',
+    kind: 'safety',
+    // Deduplication state is lost in a crash and is not shared between coordinators.
+    given: (conditions) =>
+      !conditions.faults.has('crash') && dynamoSettings(conditions).coordinator !== 'member',
+    kept: tookEffectOnce,
+  },
+  {
+    name: 'no-older-than-told',
+    protocol: 'dynamo',
+    kind: 'safety',
+    // Clock offsets are harmless, but a slow clock underestimates staleness.
+    given: (conditions) =>
+      dynamoSettings(conditions).age === true &&
+      conditions.scenario.hosts.every(({ clockDrift = 0 }) => clockDrift === 0),
+    kept: withinReportedStaleness,
+  },
+  {
+    name: 'same-knowledge-same-answer',
+    protocol: 'dynamo',
+    kind: 'safety',
+    merging: true,
+    given: () => true,
+    kept: ({ simulation }) => !simulation.measures().unlike,
+  },
+  {
+    name: 'nothing-lost',
+    protocol: 'dynamo',
+    kind: 'liveness',
+    given: (conditions) => mergesAny(conditions.service.settings) && repairs(conditions),
+    kept: ({ simulation }) => missingIn(simulation) === 0,
+  },
+  {
+    name: 'copies-agree',
+    protocol: 'dynamo',
+    kind: 'liveness',
+    given: repairs,
+    afterSwitch: true,
+    kept: ({ simulation }) => simulation.measures().convergedAt !== null,
+  },
+  {
+    name: 'hints-drain',
+    protocol: 'dynamo',
+    kind: 'liveness',
+    given: (conditions) => dynamoSettings(conditions).hintedHandoff !== false,
+    afterSwitch: true,
+    kept: ({ simulation }) => simulation.measures().hints.length === 0,
+  },
+  {
+    name: 'answers-again',
+    protocol: 'dynamo',
+    kind: 'liveness',
+    given: canBeMet,
+    afterSwitch: true,
+    kept: answeredAfterRecovery,
+  },
+];

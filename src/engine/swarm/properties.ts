@@ -1,0 +1,36 @@
+import { modeAt, resolveServiceInMode } from '../scenario/presets.ts';
+import type { Scenario } from '../scenario/types.ts';
+import { mergesAny } from '../scenario/kinds.ts';
+import { END } from './draw.ts';
+import { DYNAMO_PROPERTIES } from './dynamo/properties.ts';
+import { PAYMENT_PROPERTIES, isPaying } from './raft/payment-properties.ts';
+import type { SwarmConditions, SwarmProperty } from './property.ts';
+import { RAFT_PROPERTIES } from './raft/properties.ts';
+
+export const SWARM_PROPERTIES: readonly SwarmProperty[] = [
+  ...RAFT_PROPERTIES,
+  ...PAYMENT_PROPERTIES,
+  ...DYNAMO_PROPERTIES,
+];
+
+/** The properties that must hold in this scenario, judging only by its configuration. */
+export function applicableProperties(scenario: Scenario): {
+  promises: readonly SwarmProperty[];
+  knobs: SwarmConditions;
+} {
+  const mode = modeAt(scenario, [], 'main', END);
+  const service = resolveServiceInMode('main', scenario.services['main']!, mode);
+  const faults = new Set(scenario.timeline.filter(({ at }) => at < END).map(({ kind }) => kind));
+  const knobs = { scenario, service, faults };
+  const pays = isPaying(scenario);
+  const merges = mergesAny(service.settings);
+  const promises = SWARM_PROPERTIES.filter(
+    ({ protocol, kind, given, merging, paying, afterSwitch }) =>
+      protocol === service.protocol &&
+      pays === (paying === true) &&
+      (kind === 'liveness' || merges === (merging === true)) &&
+      (afterSwitch === true || !faults.has('switch')) &&
+      given(knobs),
+  );
+  return { promises, knobs };
+}

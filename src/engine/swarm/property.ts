@@ -1,0 +1,40 @@
+/** Properties of a random run. Each is checked (`kept`) only if its precondition (`given`) holds. */
+import type { ResolvedService } from '../scenario/presets.ts';
+import type { Simulation } from '../scenario/simulation.ts';
+import type { Intervention, Scenario } from '../scenario/types.ts';
+import { RECOVERED_AT } from './draw.ts';
+import type { RaftInvariants } from './raft/invariants.ts';
+
+/** A finished run and the Raft invariant checker that observed it. */
+export interface SwarmObservation {
+  readonly simulation: Simulation;
+  readonly invariants: RaftInvariants;
+}
+
+export interface SwarmConditions {
+  readonly scenario: Scenario;
+  readonly service: ResolvedService;
+  readonly faults: ReadonlySet<Intervention['kind']>;
+}
+
+export interface SwarmProperty {
+  readonly name: string;
+  readonly protocol: string;
+  /** Safety must hold throughout; liveness must hold once all faults are repaired. */
+  readonly kind: 'safety' | 'liveness';
+  readonly given: (knobs: SwarmConditions) => boolean;
+  readonly kept: (seen: SwarmObservation, knobs: SwarmConditions) => boolean;
+  /** Set if the property is for mergeable data, where register properties do not apply. */
+  readonly merging?: true;
+  /** Set if the property is for payments that span several services. */
+  readonly paying?: true;
+  /** Set if the property of the final mode still holds after a mode switch. */
+  readonly afterSwitch?: true;
+}
+
+/** True if no operation invoked after recovery failed or timed out. A declined payment counts as answered. */
+export const answeredAfterRecovery = ({ simulation }: SwarmObservation): boolean =>
+  simulation.history.every(
+    ({ invokedAt, outcome }) =>
+      invokedAt < RECOVERED_AT || outcome === null || outcome === 'ok' || outcome === 'declined',
+  );

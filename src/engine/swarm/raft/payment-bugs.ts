@@ -1,0 +1,47 @@
+/** Injected bugs in payments that span several services (see bug.ts). */
+import type { LedgerBug } from '../../protocol/raft/bugs.ts';
+import { CALM } from '../bug.ts';
+import type { BugProfileOverrides, Bug } from '../bug.ts';
+import { DEFAULT_PROFILE } from '../profile.ts';
+
+const SECOND = 1_000_000;
+
+/** Clients pay continuously on few hosts, so that many payments are in flight when a fault hits. */
+export const PAYMENT_PROFILE = {
+  ...DEFAULT_PROFILE,
+  modes: ['cp'],
+  switches: 0,
+  changes: 0,
+  paying: true,
+  places: 3,
+} as const;
+
+const payments = (
+  name: LedgerBug,
+  kind: 'payments' | 'account',
+  promise: string,
+  aim: BugProfileOverrides = {},
+): Bug => ({
+  name,
+  kind,
+  protocol: 'raft',
+  promise,
+  profile: { ...PAYMENT_PROFILE, ...aim, raft: { ...aim.raft, bug: name } },
+});
+
+export const PAYMENT_BUG_CASES: readonly Bug[] = [
+  payments('gives-back-on-silence', 'payments', 'no-rupee-made-or-gone', {
+    weather: { cut: 30, block: 20 },
+  }),
+  payments('forgets-ids', 'account', 'no-rupee-made-or-gone', { weather: { crash: 30, cut: 20 } }),
+  payments('forgets-undos', 'account', 'no-rupee-made-or-gone', {
+    // A request queued at a paused host arrives after its undo, which another host received.
+    weather: { ...CALM, pause: 60 },
+    pace: 2 * SECOND,
+    gap: SECOND / 4,
+  }),
+  payments('successor-asks-nobody', 'payments', 'no-payment-left-open', {
+    weather: { crash: 40 },
+    pace: SECOND,
+  }),
+];

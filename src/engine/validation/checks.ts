@@ -1,0 +1,44 @@
+/** Shared helpers for validating references and constraints between fields. */
+import { refused } from './problem.ts';
+import type { FieldConflictKind } from './problem.ts';
+
+export type ValidationFailure = ReturnType<typeof refused>;
+
+export function unknown(what: string, id: string, path: string): ValidationFailure {
+  return refused('unknown-reference', path, { what, id });
+}
+
+/** Returns a problem for the first unknown or duplicate id, or null. */
+export function checkIds(
+  ids: readonly string[],
+  known: ReadonlySet<string>,
+  what: string,
+  path: string,
+): ValidationFailure | null {
+  const seen = new Set<string>();
+  for (const [index, id] of ids.entries()) {
+    if (!known.has(id)) return unknown(what, id, `${path}.${index}`);
+    if (seen.has(id)) return refused('duplicate', `${path}.${index}`, { id });
+    seen.add(id);
+  }
+  return null;
+}
+
+export function fieldConflict(
+  path: string,
+  how: FieldConflictKind,
+  other: string,
+): ValidationFailure {
+  return refused('contradicts', path, { how, with: other });
+}
+
+/** Returns a problem if `min` exceeds `max`, or null. */
+export function ordered(
+  min: number | undefined,
+  max: number | undefined,
+  path: string,
+  names: [string, string],
+): ValidationFailure | null {
+  if (min === undefined || max === undefined || min <= max) return null;
+  return fieldConflict(`${path}.${names[0]}`, 'above', `${path}.${names[1]}`);
+}

@@ -1,0 +1,59 @@
+/** Valibot schemas for scenario fields. Custom messages are codes for the expected value, which i18n/ translates. */
+import * as v from 'valibot';
+import { LIMITS } from './limits.ts';
+import { TIME_TEXT, microsOf } from './time-text.ts';
+
+export const number = (min: number, max: number) =>
+  v.pipe(v.number(), v.minValue(min), v.maxValue(max));
+export const integer = (min: number, max: number) =>
+  v.pipe(v.number(), v.integer('whole'), v.minValue(min), v.maxValue(max));
+
+const timeText = v.pipe(v.string(), v.regex(TIME_TEXT), v.transform(microsOf));
+/** A time: whole microseconds, or a string with a unit ("15 ms") that is converted to microseconds. */
+export const micros = (min: number, max: number) => {
+  const whole = v.pipe(
+    v.number(),
+    v.integer('µs'),
+    v.minValue(min, `>=${min} µs`),
+    v.maxValue(max, `<=${max} µs`),
+  );
+  return v.union([whole, v.pipe(timeText, whole)], 'time');
+};
+export const timer = micros(LIMITS.timerMin, LIMITS.timer);
+/** A timer interval, or 0 to disable the timer. */
+export const timerOrOff = v.pipe(
+  micros(0, LIMITS.timer),
+  v.check((x) => x === 0 || x >= LIMITS.timerMin, `>=${LIMITS.timerMin} µs`),
+);
+
+/** The value of a `set` intervention: a fraction or a time. */
+export const shareOrTime = v.union(
+  [v.pipe(v.number(), v.finite('number')), v.pipe(timeText, v.number())],
+  'time',
+);
+
+/** A scenario's title: any single line. It is never used as a reference. */
+// oxlint-disable-next-line no-control-regex
+const TITLE = /^(?!\s)(?!.*\s$)[^\u0000-\u001f\u007f-\u009f\u2028\u2029]{1,60}$/;
+export const title = v.pipe(v.string(), v.regex(TITLE, 'title'));
+/** An ASCII identifier, as used for services, strategies and names defined by data types. */
+export const word = v.pipe(v.string(), v.regex(/^[A-Za-z0-9][A-Za-z0-9_-]{0,39}$/, 'word'));
+/**
+ * Names of sites, hosts, links and clients, in any script. Excludes separators: the dot in paths and the plus
+ * between partition sides. Uses code point ranges because JSON Schema has no letter classes; U+200C and U+200D are
+ * joiners that Hindi needs.
+ */
+const NAME = /^(?![ _-])(?!.* (?: |$))[\w \u00c0-\u1fff\u200c-\u200d\u3040-\ud7ff-]{1,40}$/;
+export const id = v.pipe(v.string(), v.regex(NAME, 'id'));
+export const key = v.pipe(v.string(), v.regex(/^[A-Za-z0-9][A-Za-z0-9_:-]{0,63}$/, 'key'));
+export const shortTextSchema = v.pipe(v.string(), v.maxLength(200));
+export const listSchema = <T extends v.GenericSchema<unknown, unknown>>(
+  item: T,
+  max: number,
+  min = 0,
+) => v.pipe(v.array(item), v.minLength(min, 'some'), v.maxLength(max));
+
+/** An object with the fields of `T`. A field that only the type or only the schema has does not compile. */
+export const fieldsOf = <T>(entries: Entries<T>) =>
+  v.strictObject(entries as v.ObjectEntries) as v.GenericSchema as v.GenericSchema<unknown, T>;
+export type Entries<T> = { readonly [Field in keyof T]-?: v.GenericSchema<unknown, T[Field]> };

@@ -1,0 +1,46 @@
+/** Schema and validation for the latency distributions in a scenario file. */
+import * as v from 'valibot';
+import type { Micros } from '../model.ts';
+import { ordered } from './checks.ts';
+import type { ValidationFailure } from './checks.ts';
+import { micros, number, listSchema } from './fields.ts';
+import { LIMITS } from './limits.ts';
+
+/** Latency distribution of one hop, in integer microseconds. A mixture picks its parts by `weight`. */
+export type LatencySpec =
+  | { kind: 'constant'; micros: Micros }
+  | { kind: 'uniform'; min: Micros; max: Micros }
+  | { kind: 'exponential'; mean: Micros; min?: Micros }
+  | { kind: 'pareto'; scale: Micros; alpha: number }
+  | { kind: 'mixture'; parts: { weight: number; of: LatencySpec }[] };
+
+const delay = micros(1, LIMITS.latency);
+
+/** A bare time is shorthand for a constant latency. */
+const constant = v.pipe(
+  delay,
+  v.transform((micros): LatencySpec => ({ kind: 'constant', micros })),
+);
+export const latency: v.GenericSchema<unknown, LatencySpec> = v.lazy((input) =>
+  typeof input === 'string' || typeof input === 'number' ? constant : shapedLatency,
+);
+const shapedLatency: v.GenericSchema<unknown, LatencySpec> = v.variant('kind', [
+  v.strictObject({ kind: v.literal('constant'), micros: delay }),
+  v.strictObject({ kind: v.literal('uniform'), min: delay, max: delay }),
+  v.strictObject({ kind: v.literal('exponential'), mean: delay, min: v.exactOptional(delay) }),
+  v.strictObject({ kind: v.literal('pareto'), scale: delay, alpha: number(0.1, 100) }),
+  v.strictObject({
+    kind: v.literal('mixture'),
+    parts: listSchema(v.strictObject({ weight: number(0.000_001, 1_000_000), of: latency }), 16, 1),
+  }),
+]);
+
+export function checkLatency(latency: LatencySpec, path: string): ValidationFailure | null {
+  if (latency.kind === 'uniform') return ordered(latency.min, latency.max, path, ['min', 'max']);
+  if (latency.kind !== 'mixture') return null;
+  for (const [index, part] of latency.parts.entries()) {
+    const problem = checkLatency(part.of, `${path}.parts.${index}.of`);
+    if (problem) return problem;
+  }
+  return null;
+}

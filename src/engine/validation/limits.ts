@@ -1,0 +1,52 @@
+/** Limits for scenarios and runs, so that a hostile file cannot hang the app or exhaust memory. */
+export const LIMITS = {
+  /** Maximum length of a scenario file, in characters. */
+  text: 1_000_000,
+  /** Maximum nesting depth; a valid scenario needs 9. */
+  depth: 16,
+  sites: 64,
+  hosts: 64,
+  fibres: 256,
+  services: 16,
+  clients: 256,
+  keys: 1024,
+  cuts: 64,
+  timeline: 4096,
+  interventions: 1000,
+  settings: 128,
+  strategies: 16,
+  /** In microseconds: one day of simulated time, one minute of latency per hop, one hour per timer. */
+  duration: 86_400_000_000,
+  latency: 60_000_000,
+  timer: 3_600_000_000,
+  /** Shortest timer or gap between client requests, in microseconds. Less would flood the event queue. */
+  timerMin: 1_000,
+  /** Maximum playback time in microseconds, unless the scenario itself is longer. */
+  played: 600_000_000,
+  /** Maximum total operations from open-loop clients during playback. */
+  operations: 1_000_000,
+  /** Maximum estimated messages per simulated second from timers and open-loop clients. */
+  traffic: 100_000,
+  /** Maximum service time per input in microseconds, and maximum queue length per host. */
+  service: 1_000_000,
+  queue: 10_000,
+  /** Range of a link's capacity, in bytes per second. */
+  capacityMin: 100,
+  capacity: 1_000_000_000_000,
+  /** Maximum clock drift, in microseconds per second. */
+  drift: 500_000,
+  /** Maximum factor by which a rush multiplies the request rate. */
+  rush: 1000,
+  /** Maximum status checks for a pending payment, and the minimum microseconds between them. */
+  checks: 1000,
+  checkPauseMin: 100_000,
+  /** Maximum stages per flow, and maximum backoff pauses per stage. */
+  stages: 32,
+  backoff: 16,
+  /** Highest rate limit for a service, in changes per second. */
+  rate: 100_000,
+  /** Maximum key weight in a workload, and maximum Zipf exponent for a crowd's wallets. */
+  weight: 1_000_000,
+  skew: 4,
+  money: 1_000_000_000_000,
+} as const;

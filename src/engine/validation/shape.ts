@@ -1,0 +1,87 @@
+/** Validates data against a valibot schema, reporting the first problem or all of them. Never throws. */
+import * as v from 'valibot';
+import { LIMITS } from './limits.ts';
+import { passed, refused } from './problem.ts';
+import type { Parsed, Problem } from './problem.ts';
+
+/** Maximum length of a reported path. */
+const PATH_LENGTH = 200;
+/** Maximum length of a reported invalid value. */
+const RECEIVED_LENGTH = 40;
+/** Maximum number of problems reported. */
+const MOST_PROBLEMS = 100;
+
+/** Default issue message: valibot's own `expected`. A field's custom message takes precedence. */
+const message = ({ expected }: v.BaseIssue<unknown>): string => expected ?? '';
+
+export function parseShape<T extends v.GenericSchema<unknown, unknown>>(
+  schema: T,
+  data: unknown,
+): Parsed<v.InferOutput<T>> {
+  const deep = firstTooDeep(data);
+  if (deep !== null) return tooDeep(deep);
+  const result = v.safeParse(schema, data, { abortEarly: true, message });
+  return result.success ? passed(result.output) : fromIssue(result.issues[0]);
+}
+
+export interface ShapeReport {
+  /** The parsed value, including its invalid parts. */
+  readonly value: unknown;
+  /** At most one problem per field. */
+  readonly problems: readonly Problem[];
+  /** True if the structure matches the schema, even if some values are out of range. */
+  readonly isBuilt: boolean;
+}
+
+/** Validates `data` and collects all problems. */
+export function judgeShape(schema: v.GenericSchema<unknown, unknown>, data: unknown): ShapeReport {
+  const deep = firstTooDeep(data);
+  if (deep !== null) return { value: data, problems: [tooDeep(deep).problem], isBuilt: false };
+  const { output, issues = [] } = v.safeParse(schema, data, { message });
+  const problems = new Map<string, Problem>();
+  for (const issue of issues) {
+    if (problems.size === MOST_PROBLEMS) break;
+    const { problem } = fromIssue(issue);
+    if (!problems.has(problem.path)) problems.set(problem.path, problem);
+  }
+  const isBuilt = issues.every(({ kind, type, received }) =>
+    kind === 'schema' ? received === 'NaN' : type !== 'max_length',
+  );
+  return { value: output, problems: [...problems.values()], isBuilt };
+}
+
+const tooDeep = (path: string): ReturnType<typeof refused> =>
+  refused('too-large', path, { limit: LIMITS.depth, of: 'levels' });
+
+/** Path of a container nested too deeply, or null. Iterative, because the input may be hostile. */
+function firstTooDeep(data: unknown): string | null {
+  const open: { value: unknown; depth: number; path: string }[] = [
+    { value: data, depth: 0, path: '' },
+  ];
+  for (let next = open.pop(); next !== undefined; next = open.pop()) {
+    if (typeof next.value !== 'object' || next.value === null) continue;
+    if (next.depth === LIMITS.depth) return next.path.slice(0, PATH_LENGTH);
+    const { depth, path } = next;
+    for (const [name, value] of Object.entries(next.value)) {
+      open.push({ value, depth: depth + 1, path: path === '' ? name : `${path}.${name}` });
+    }
+  }
+  return null;
+}
+
+function fromIssue(issue: v.BaseIssue<unknown>): ReturnType<typeof refused> {
+  const path = (v.getDotPath(issue) ?? '').slice(0, PATH_LENGTH);
+  if (issue.expected === 'never') return refused('unknown-field', path);
+  // Valibot reports a missing field either as an invalid key or as an undefined value.
+  if (issue.received === 'undefined') return refused('missing', path);
+  if (issue.type === 'max_length' || issue.type === 'max_entries') {
+    const of = typeof issue.input === 'string' ? 'characters' : 'items';
+    return refused('too-large', path, { limit: Number(issue.requirement ?? 0), of });
+  }
+  const parameters = { expected: issue.message, received: truncated(issue.received) };
+  return refused(issue.kind === 'schema' ? 'wrong-type' : 'out-of-range', path, parameters);
+}
+
+/** Truncates an untrusted value for an error message. */
+const truncated = (received: string): string =>
+  received.length > RECEIVED_LENGTH ? `${received.slice(0, RECEIVED_LENGTH)}…"` : received;

@@ -1,0 +1,207 @@
+/**
+ * Normalises hand-typed input: letter case, surrounding spaces, quoted numbers. Driven by the schema, so new
+ * fields need no changes here.
+ */
+import * as v from 'valibot';
+import { LIMITS } from './limits.ts';
+
+/** The valibot schema members that hold nested schemas or literals. A pipe has those of its first item. */
+export type Schema = v.GenericSchema &
+  (
+    | { readonly type: 'strict_object'; readonly entries: Readonly<Record<string, Schema>> }
+    | { readonly type: 'variant'; readonly key: string; readonly options: readonly Schema[] }
+    | { readonly type: 'union'; readonly options: readonly Schema[] }
+    | { readonly type: 'record'; readonly key: Schema; readonly value: Schema }
+    | { readonly type: 'array'; readonly item: Schema }
+    | { readonly type: 'strict_tuple'; readonly items: readonly Schema[] }
+    | { readonly type: 'exact_optional'; readonly wrapped: Schema }
+    | { readonly type: 'lazy'; readonly getter: (input: unknown) => Schema }
+    | { readonly type: 'picklist'; readonly options: readonly unknown[] }
+    | { readonly type: 'literal'; readonly literal: unknown }
+    | { readonly type: 'boolean' | 'number' | 'string' }
+  );
+
+export type UnknownFields = Readonly<Record<string, unknown>>;
+
+export const isFields = (value: unknown): value is UnknownFields =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+const LONGEST = Math.max(LIMITS.timeline, LIMITS.sites * LIMITS.sites, LIMITS.hosts * LIMITS.hosts);
+
+/** True if `data` has more items than any list or record in a scenario may have. */
+export const isOverlong = (data: object): boolean =>
+  (Array.isArray(data) ? data : Object.keys(data)).length > LONGEST;
+
+const spaced = (text: string): string => text.replace(/\s+/g, ' ').trim();
+
+/** NFKC converts the full-width letters and digits of East Asian keyboards to ASCII. */
+const folded = (text: string): string => spaced(text.normalize('NFKC')).toLowerCase();
+
+/** Returns a lookup that finds a choice exactly or, if unambiguous, ignoring case and spacing. */
+export function matcher<T>(choices: Iterable<T>): (text: string) => T | undefined {
+  const exact = new Set<unknown>(choices);
+  let byFolded: Map<string, T | undefined> | undefined;
+  return (text) => {
+    if (exact.has(text)) return text as T;
+    if (!byFolded) {
+      byFolded = new Map();
+      for (const choice of exact) {
+        const key = folded(String(choice));
+        byFolded.set(key, byFolded.has(key) ? undefined : (choice as T));
+      }
+    }
+    return byFolded.get(folded(text));
+  };
+}
+
+/** Commas are rejected because "1,500" is ambiguous: 1.5 or 1500, depending on locale. */
+const NUMBER = /^[+-]?(\d+(\.\d+)?|\.\d+)(e[+-]?\d+)?$/;
+
+/**
+ * Rewrites `data` into the spelling that the schema accepts, where that is unambiguous. Valid and unfixable values
+ * are left unchanged. Recursion depth equals the nesting depth of `data`.
+ */
+export function respelled(given: v.GenericSchema, data: unknown): unknown {
+  // Only strings can be misspelled, as values or as field names.
+  if (data === null || (typeof data !== 'string' && typeof data !== 'object')) return data;
+  // Oversized input is rejected anyway, so do not spend time on it.
+  if (typeof data === 'object' && isOverlong(data)) return data;
+  const schema = given as Schema;
+  switch (schema.type) {
+    case 'exact_optional':
+      return respelled(schema.wrapped, data);
+    case 'lazy':
+      return respelled(schema.getter(data), data);
+    case 'array':
+      return Array.isArray(data) ? data.map((item) => respelled(schema.item, item)) : data;
+    case 'strict_tuple':
+      return Array.isArray(data)
+        ? data.map((item, i) => (schema.items[i] ? respelled(schema.items[i], item) : item))
+        : data;
+    case 'strict_object':
+      return isFields(data) ? inObject(schema.entries, data) : data;
+    case 'record':
+      return isFields(data)
+        ? mapFields(
+            data,
+            (name) => respelled(schema.key, name) as string,
+            (value) => respelled(schema.value, value),
+          )
+        : data;
+    case 'variant':
+      return isFields(data) ? inVariant(schema.key, schema.options, data) : data;
+    case 'union':
+      return inUnion(schema.options, data);
+    case 'picklist':
+    case 'literal':
+    case 'boolean':
+    case 'number':
+    case 'string':
+      return typeof data === 'string' ? ofText(schema, data) : data;
+    default:
+      return data;
+  }
+}
+
+/** Renames and maps fields. If the new name is taken, a field keeps its name, so that validation rejects it. */
+export function mapFields(
+  data: UnknownFields,
+  rename: (name: string) => string | undefined,
+  change: (value: unknown, name: string) => unknown,
+): UnknownFields {
+  const taken = new Set(Object.keys(data));
+  return Object.fromEntries(
+    Object.entries(data).map(([written, value]) => {
+      const meant = rename(written) ?? written;
+      const name = taken.has(meant) ? written : meant;
+      taken.add(name);
+      return [name, change(value, name)];
+    }),
+  );
+}
+
+function inObject(entries: Readonly<Record<string, Schema>>, data: UnknownFields): UnknownFields {
+  const has = (name: string): boolean => Object.hasOwn(entries, name);
+  return mapFields(
+    data,
+    (name) => (has(name) ? name : matcher(Object.keys(entries))(name)),
+    (value, name) => (has(name) ? respelled(entries[name]!, value) : value),
+  );
+}
+
+function inVariant(key: string, options: readonly Schema[], data: UnknownFields): unknown {
+  const written = data[matcher(Object.keys(data))(key) ?? key];
+  const withKind = (kind: unknown) =>
+    options.find(
+      (option) => option.type === 'strict_object' && wordsOf(option.entries[key]!).includes(kind),
+    );
+  const option = withKind(written) ?? (typeof written === 'string' && withKind(folded(written)));
+  return option ? respelled(option, data) : data;
+}
+
+function inUnion(options: readonly Schema[], data: unknown): unknown {
+  if (options.some((option) => v.is(option, data))) return data;
+  const readings = options.map((option) => respelled(option, data));
+  // If no option fits, still unquote numbers, so that the error message gives the allowed range.
+  return (
+    readings.find((reading, i) => v.is(options[i]!, reading)) ??
+    readings.find((reading) => reading !== data) ??
+    data
+  );
+}
+
+export function wordsOf(schema: Schema): readonly unknown[] {
+  if (schema.type === 'picklist') return schema.options;
+  return schema.type === 'literal' ? [schema.literal] : [true, false];
+}
+
+function ofText(schema: Schema, text: string): unknown {
+  if (schema.type === 'number') return NUMBER.test(folded(text)) ? Number(folded(text)) : text;
+  if (schema.type !== 'string') return matcher(wordsOf(schema))(text) ?? text;
+  if (v.safeParse(schema, text).success) return text;
+  const spellings = [spaced(text), spaced(text.normalize('NFKC')), folded(text)];
+  return spellings.find((spelling) => v.is(schema, spelling)) ?? text;
+}
+
+/** The fields of an object schema, or of all options of a variant. */
+function entriesOf(schema: Schema): (readonly [string, Schema])[] {
+  if (schema.type === 'strict_object') return Object.entries(schema.entries);
+  return schema.type === 'variant' ? schema.options.flatMap(entriesOf) : [];
+}
+
+function unwrapped(schema: Schema): Schema {
+  if (schema.type === 'exact_optional') return unwrapped(schema.wrapped);
+  return schema.type === 'lazy' ? schema.getter({}) : schema;
+}
+
+/** Resolves one path segment: a field name, or a list item's index or `id`. */
+function step(schemas: readonly Schema[], data: unknown, written: string) {
+  const [first] = schemas;
+  if (first?.type === 'array') {
+    const items: readonly unknown[] = Array.isArray(data) ? data : [];
+    const ids = items.map((item) => (isFields(item) ? item['id'] : undefined));
+    const name = matcher(ids.filter((id) => typeof id === 'string'))(written) ?? written;
+    const inner = items[ids.includes(name) ? ids.indexOf(name) : Number(name)];
+    return { name, inner, schemas: [first.item] };
+  }
+  const fields = isFields(data) ? data : {};
+  if (first?.type === 'record') {
+    const name = matcher(Object.keys(fields))(written) ?? written;
+    return { name, inner: fields[name], schemas: [first.value] };
+  }
+  const entries = schemas.flatMap(entriesOf);
+  const name = matcher(entries.map(([field]) => field))(written) ?? written;
+  const found = entries.flatMap(([field, schema]) => (field === name ? [schema] : []));
+  return { name, inner: fields[name], schemas: found };
+}
+
+/** Normalises the spelling of a dotted path into `data` and of the value to be set there. */
+export function respelledAt(root: v.GenericSchema, data: unknown, path: string, value: unknown) {
+  let at = { inner: data, schemas: [root as Schema] };
+  const names = path.split('.').map((written) => {
+    const { name, ...next } = step(at.schemas.map(unwrapped), at.inner, written);
+    at = next;
+    return name;
+  });
+  return { path: names.join('.'), value: inUnion(at.schemas, value) };
+}

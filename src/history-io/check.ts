@@ -1,0 +1,342 @@
+/** Runs the checkers on a parsed history, producing the result that the UI and the CLI show. */
+import {
+  byKey,
+  isEventualModel,
+  isTransactional,
+  judgeConvergence,
+  judgeIsolation,
+  judgeLinearizable,
+  judgeRecorded,
+  judgeRecordedDomain,
+  judgeTransactions,
+  operationsOf,
+  transactionsOf,
+} from '../engine/index.ts';
+import type {
+  ConvergenceJudgement,
+  DomainJudged,
+  IsolationJudgement,
+  ModelVerdict,
+  Judgement,
+  JudgeOptions,
+  RecordedHistory,
+  RecordedModel,
+  Verdict,
+} from '../engine/index.ts';
+import {
+  explainCausal,
+  explainDivergence,
+  explainHistory,
+  flawOfAnomaly,
+  explainTransactions,
+  explainUnproven,
+} from './explain.ts';
+import type { Explanation } from './explain.ts';
+import { isUnchecked } from './models.ts';
+import { RecordError } from './problem.ts';
+import type { RecordProblem } from './problem.ts';
+import { broken } from './record.ts';
+import type { ReadRecord } from './record.ts';
+import { answerWarnings, convergentModel, initialWarnings, hasResults } from './caveats.ts';
+import { warning } from './warnings.ts';
+import type { RecordWarning } from './warnings.ts';
+
+/** Read committed, read atomic and causal consistency, from weakest to strongest. */
+export const TRANSACTION_LEVELS = ['rc', 'ra', 'cc'] as const;
+export type TransactionLevel = (typeof TRANSACTION_LEVELS)[number];
+
+export type JudgedRecord = { readonly id: string; readonly line: number } & (
+  | {
+      readonly kind: 'history';
+      /** Why the verdict is unknown; null for other verdicts. */
+      readonly why:
+        ModelVerdict['why'] | 'merges' | 'unanswered' | 'ambiguous' | 'unsettled' | 'behind';
+      /** The initial state used. `assumed` repeats it if it was inferred rather than given by the file. */
+      readonly init: unknown;
+      readonly assumed: { readonly value: unknown } | null;
+      readonly judgement: Omit<Judgement, 'model'> & {
+        /** `causal` means the history was checked for causal consistency instead of linearizability. */
+        readonly model: Judgement['model'] | 'causal';
+      };
+      /** For transactional models: the anomalies found and the isolation level that still holds. */
+      readonly isolation: Pick<
+        IsolationJudgement,
+        'verdict' | 'anomalies' | 'holds' | 'isUnproven'
+      > | null;
+      /** The first violation of each domain invariant, regardless of the consistency model. */
+      readonly breaches: readonly FirstBreach[];
+      /** Explanation of the violation, if there is one and a proof is known. */
+      readonly explanation: Explanation | null;
+      /** Line of the first violating event. Null if there is none, or events do not have their own lines. */
+      readonly badLine: number | null;
+      /** For a set or counter not found linearizable: the eventual model that it satisfies, if any. */
+      readonly converges: RecordedModel | null;
+      readonly warnings: readonly RecordWarning[];
+    }
+  | {
+      readonly kind: 'transactions';
+      readonly verdicts: Readonly<Record<TransactionLevel, Verdict>>;
+      /** Explains the weakest violated level. */
+      readonly explanation: Explanation | null;
+    }
+  | { readonly kind: 'broken'; readonly problem: RecordProblem }
+);
+
+export type FirstBreach = NonNullable<NonNullable<DomainJudged[keyof DomainJudged]>['first']>;
+
+export interface RecordOptions extends JudgeOptions {
+  /** Check causal consistency instead of linearizability. */
+  readonly causal?: boolean;
+}
+
+export function judgeRecord(record: ReadRecord, options: RecordOptions = {}): JudgedRecord {
+  if (record.kind === 'broken') return record;
+  if (record.kind === 'transactions') return judgeSessions(record);
+  if (isUnchecked(record.history.model)) return uncheckedRecord(record);
+  const judged = options.causal ? judgeCausal(record, options) : judgeHistory(record, options);
+  if (judged.kind !== 'history' || judged.judgement.verdict !== 'ok') return judged;
+  // A history without results passes trivially, and the parser may have missed them: report unknown.
+  const isUnanswered = !hasResults(record.history) && !record.isDeclared;
+  const { ifAnswered } = record;
+  const isAmbiguous = ifAnswered && recordVerdict(judgeRecord(ifAnswered, options)) !== 'ok';
+  if (!isUnanswered && !isAmbiguous) return judged;
+  return {
+    ...judged,
+    why: isUnanswered ? 'unanswered' : 'ambiguous',
+    judgement: { ...judged.judgement, verdict: 'unknown' },
+    isolation: judged.isolation && { verdict: 'unknown', anomalies: [] },
+    warnings: record.warnings,
+  };
+}
+
+/** Domain violations that rule out any linearization. The search then only locates the first bad event. */
+const DECISIVE: ReadonlySet<string> = new Set(['total', 'missing', 'counter']);
+const STEPS_TO_LOCATE = 200_000;
+
+function judgeHistory(record: HistoryRecord, options: JudgeOptions): JudgedRecord {
+  const { id, line, lines, beginnings } = record;
+  const breachesOf = (history: RecordedHistory): readonly FirstBreach[] =>
+    Object.values(judgeRecordedDomain(history)).flatMap(({ first }) => first ?? []);
+  const likely = breachesOf(record.history);
+  const isBreached = likely.some(({ kind }) => DECISIVE.has(kind));
+  const budget = isBreached ? { maxSteps: STEPS_TO_LOCATE, ...options } : options;
+  const history = withBestInitialState(record, budget);
+  const found = judged(history, budget);
+  const judgement: AnyJudgement = isBreached ? { ...found, verdict: 'violated' } : found;
+  const { verdict, firstBad } = judgement;
+  const { model, init } = history;
+  const undecided = 'why' in judgement ? judgement.why : undefined;
+  const isEmpty = EMPTY_AT_FIRST.has(model) || (model === 'bank' && init === null);
+  return {
+    kind: 'history',
+    id,
+    line,
+    why: verdict === 'unknown' ? (undecided ?? 'budget') : null,
+    init,
+    assumed: beginnings.length > 0 && !isEmpty ? { value: init } : null,
+    judgement,
+    isolation: 'anomalies' in judgement ? isolationOf(judgement) : null,
+    breaches: history === record.history ? likely : breachesOf(history),
+    explanation: verdict === 'violated' ? explanationOf(history, judgement) : null,
+    badLine: lineOf(lines, firstBad),
+    converges: verdict === 'ok' ? null : convergentModel(history),
+    warnings: [
+      ...record.warnings,
+      ...initialWarnings(beginnings, init, verdict),
+      ...answerWarnings(history, judgement, options),
+    ],
+  };
+}
+
+type AnyJudgement = Judgement | IsolationJudgement | ConvergenceJudgement;
+
+function explanationOf(history: RecordedHistory, judgement: AnyJudgement): Explanation | null {
+  const operations = operationsOf(history.events);
+  const { witness, firstBad } = judgement;
+  if ('divergence' in judgement) return explainDivergence(judgement.divergence!, operations);
+  if (!witness) return firstBad === null ? null : explainUnproven(firstBad, operations);
+  const proof = explainHistory(witness, operations);
+  const flaw = 'anomalies' in judgement ? flawOfAnomaly(judgement.anomalies[0]?.name) : null;
+  const members = proof.operations.map((one) => (history.isUntimed ? { ...one, at: null } : one));
+  return { ...proof, operations: members, flaw: flaw ?? proof.flaw };
+}
+
+/**
+ * Result for a model that promises no total order, so no search is run. As in the live check, `unchecked` is ok,
+ * with a warning that counts the operations. `merging` stays unknown, as released.
+ */
+function uncheckedRecord({ id, line, history, warnings }: HistoryRecord): JudgedRecord {
+  const { model, init, events } = history;
+  const isMerging = model === 'merging';
+  const operations = operationsOf(events).length;
+  const judgement = {
+    model,
+    verdict: isMerging ? 'unknown' : 'ok',
+    operations,
+    firstBad: null,
+    witness: null,
+    steps: 0,
+  } as const;
+  return {
+    kind: 'history',
+    id,
+    line,
+    why: isMerging ? 'merges' : null,
+    init,
+    assumed: null,
+    judgement,
+    isolation: null,
+    breaches: [],
+    explanation: null,
+    badLine: null,
+    converges: null,
+    warnings: isMerging ? warnings : [...warnings, warning('not-registers', { n: operations })],
+  };
+}
+
+const isolationOf = ({ verdict, anomalies, holds, isUnproven }: IsolationJudgement) => ({
+  verdict,
+  anomalies,
+  ...(holds !== undefined && { holds }),
+  ...(isUnproven && { isUnproven }),
+});
+
+type HistoryRecord = ReadRecord & { readonly kind: 'history' };
+
+/** If the initial state is not given, picks the best candidate, so that a violation holds for all of them. */
+function withBestInitialState(
+  { history, beginnings }: HistoryRecord,
+  options: JudgeOptions,
+): RecordedHistory {
+  const doubtful = beginnings.filter(({ values }) => values.length > 1);
+  const [first] = doubtful;
+  if (!first) return history;
+  if (beginnings.length === 1 && first.key === null) {
+    return { ...history, init: bestOf(history, first.values, options) };
+  }
+  const events = byKey(history.events);
+  const best = doubtful.map(({ key, values }) => {
+    return [
+      String(key),
+      bestOf({ ...history, events: events.get(key)! }, values, options),
+    ] as const;
+  });
+  return { ...history, init: { ...(history.init as object), ...Object.fromEntries(best) } };
+}
+
+/** The initial value under which the longest prefix is valid. Ties go to the more likely value. */
+function bestOf(history: RecordedHistory, values: readonly unknown[], options: JudgeOptions) {
+  let best = values[0];
+  let latest = -1;
+  for (const init of values) {
+    const found = judged({ ...history, init }, { ...options, explained: false });
+    // An undecided candidate ranks above a violated one.
+    const until = found.verdict === 'violated' ? (found.firstBad ?? 0) : history.events.length;
+    if (until > latest || found.verdict === 'ok') best = init;
+    latest = Math.max(latest, until);
+    if (found.verdict === 'ok') break;
+  }
+  return best;
+}
+
+function judged(history: RecordedHistory, options: JudgeOptions): AnyJudgement {
+  if (isEventualModel(history.model)) return judgeConvergence(history);
+  if (isTransactional(history.model)) return judgeIsolation(history, options);
+  return judgeLinearizable(history, options);
+}
+
+/** Models that define their own initial state, so none is reported as assumed. */
+const EMPTY_AT_FIRST: ReadonlySet<RecordedModel> = new Set(['rw-register', 'list-append', 'mutex']);
+
+function judgeSessions({
+  id,
+  line,
+  sessions,
+}: ReadRecord & { kind: 'transactions' }): JudgedRecord {
+  const transactions = transactionsOf(sessions);
+  const judged: Readonly<Record<TransactionLevel, ModelVerdict>> = judgeTransactions(transactions);
+  const first = TRANSACTION_LEVELS.find((level) => judged[level].proof !== null);
+  return {
+    kind: 'transactions',
+    id,
+    line,
+    verdicts: { rc: judged.rc.verdict, ra: judged.ra.verdict, cc: judged.cc.verdict },
+    explanation: first ? explainTransactions(judged[first].proof!, transactions) : null,
+  };
+}
+
+const IMPLIED: ModelVerdict = { verdict: 'ok', why: null, proof: null };
+
+/** Checks a register history for causal consistency, using session order only. */
+function judgeCausal(record: HistoryRecord, options: JudgeOptions): JudgedRecord {
+  const { id, line, lines, warnings } = record;
+  const history = withBestInitialState(record, options);
+  const { events } = history;
+  const judge = (until: number): ModelVerdict | null =>
+    judgeRecorded({ ...history, events: events.slice(0, until) }, 'causal-convergence');
+  const found = judge(events.length);
+  if (found === null) {
+    return broken(new RecordError('not-causal', line, { model: history.model }), id);
+  }
+  // Out of budget: fall back to linearizability, which implies causal consistency and is checked per key.
+  const isLinearizable =
+    found.why === 'budget' && judgeLinearizable(history, { explained: false }).verdict === 'ok';
+  const { verdict, why, proof } = isLinearizable ? IMPLIED : found;
+  const operations = operationsOf(events);
+  const holds = (until: number): boolean => judge(until)?.verdict !== 'violated';
+  const bad = verdict === 'violated' ? firstBad(events.length, holds) : null;
+  return {
+    kind: 'history',
+    id,
+    line,
+    why,
+    init: history.init,
+    assumed: null,
+    isolation: null,
+    breaches: [],
+    judgement: {
+      model: 'causal',
+      verdict,
+      operations: operations.length,
+      firstBad: bad,
+      witness: null,
+      steps: 0,
+    },
+    explanation: proof && explainCausal(proof, operations),
+    badLine: lineOf(lines, bad),
+    converges: null,
+    warnings: [...warnings, ...initialWarnings(record.beginnings, history.init, verdict)],
+  };
+}
+
+const lineOf = (lines: readonly number[] | null, event: number | null): number | null =>
+  lines === null || event === null ? null : lines[event]!;
+
+/** Binary search for the last event of the shortest prefix that violates `holds`. */
+function firstBad(events: number, holds: (until: number) => boolean): number {
+  let [good, bad] = [0, events];
+  while (bad - good > 1) {
+    const middle = (good + bad) >> 1;
+    if (holds(middle)) good = middle;
+    else bad = middle;
+  }
+  return bad - 1;
+}
+
+/** The overall verdict. For transactions, the worst verdict of any level. */
+export function recordVerdict(judged: JudgedRecord): Verdict | 'broken' {
+  if (judged.kind === 'broken') return 'broken';
+  if (judged.kind === 'history') return judged.judgement.verdict;
+  return worst(Object.values(judged.verdicts));
+}
+
+/** The verdict shown to users: an unchecked history counts as unknown rather than ok. */
+export const findingOf = (judged: JudgedRecord): Verdict | 'broken' =>
+  judged.kind === 'history' && isUnchecked(judged.judgement.model)
+    ? 'unknown'
+    : recordVerdict(judged);
+
+function worst(verdicts: readonly Verdict[]): Verdict {
+  if (verdicts.includes('violated')) return 'violated';
+  return verdicts.includes('unknown') ? 'unknown' : 'ok';
+}

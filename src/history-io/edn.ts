@@ -1,0 +1,360 @@
+/**
+ * A strict streaming parser for EDN (github.com/edn-format/edn), the format of Jepsen and Knossos. Existing
+ * libraries report no positions and accept `[1 2)` or truncated input.
+ *
+ * Output is JSON-like: keywords, characters and map keys become strings, lists and sets become arrays, and tags
+ * are dropped. Symbols become `BareWord`.
+ */
+import { RECORD_LIMITS } from './limits.ts';
+import { RecordError, inputExcerpt } from './problem.ts';
+
+export type Edn =
+  null | boolean | number | string | BareWord | readonly Edn[] | { readonly [name: string]: Edn };
+
+/** An EDN symbol. Jepsen writes some in errors, and a corrupted `nil` or `:read` parses as one. */
+export class BareWord {
+  readonly word: string;
+
+  constructor(word: string) {
+    this.word = word;
+  }
+}
+
+/** Thrown when the buffer ends inside a value and more input may follow. */
+class NeedMoreInput extends Error {}
+
+const SPACE = /[\s,]+/y;
+const COMMENT = /;[^\r\n]*/y;
+const TOKEN = /[^\s,;"()[\]{}\\]+/y;
+const PLAIN = /[^"\\]*/y;
+const CHARACTER = /\\(?:[a-zA-Z0-9]+|\S)/uy;
+const NUMBER = /^[+-]?(?:0|[1-9]\d*)(?:N|(?:\.\d*)?(?:[eE][+-]?\d+)?M?)$/;
+/** Ratios, and the hex addresses in Clojure's printed objects. Both are kept as strings. */
+const OTHER_NUMBER = /^[+-]?(?:\d+\/\d+|0x[\da-fA-F]+)$/;
+const CLOSES: Readonly<Record<string, string>> = { '{': '}', '[': ']', '(': ')' };
+const ESCAPES = new Map(Object.entries({ t: '\t', r: '\r', n: '\n', b: '\b', f: '\f', '"': '"' }));
+ESCAPES.set('\\', '\\');
+const CHARACTERS = new Map(
+  Object.entries({
+    newline: '\n',
+    return: '\r',
+    space: ' ',
+    tab: '\t',
+    formfeed: '\f',
+    backspace: '\b',
+  }),
+);
+
+export class EdnText {
+  private text = '';
+  private at = 0;
+  private ended = false;
+  /** Line number of `text[counted]`. */
+  private line: number;
+  private counted = 0;
+  /** Buffered length needed before an incomplete value is parsed again. Doubles on each attempt. */
+  private retryLength = 0;
+  /** Top-level comments skipped by `next` or `peek`. History metadata is read from these. */
+  readonly comments: string[] = [];
+
+  constructor(line = 1) {
+    this.line = line;
+  }
+
+  push(text: string): void {
+    this.lineAt(this.at);
+    this.text = this.text.slice(this.at) + text;
+    this.counted = 0;
+    this.at = 0;
+  }
+
+  /** Marks the end of input, after which an unfinished value is an error. */
+  end(): void {
+    this.ended = true;
+  }
+
+  /** Line number of the current read position. */
+  get lineNumber(): number {
+    return this.lineAt(this.at);
+  }
+
+  /** The unread input. */
+  get rest(): string {
+    return this.text.slice(this.at);
+  }
+
+  /** Returns the next value's first character, '' at the end, or null if more input is needed. */
+  peek(): string | null {
+    return this.atomically(() => {
+      this.skip(0);
+      if (!this.ended && this.at === this.text.length) throw new NeedMoreInput();
+      return this.text.charAt(this.at);
+    });
+  }
+
+  /** Enters a list of lists or maps. Returns false if the next value is not one, or null if more input is needed. */
+  enter(): boolean | null {
+    return this.atomically(() => {
+      const from = this.at;
+      if (!/[[(]/.test(this.text.charAt(from))) return false;
+      this.at++;
+      this.skip(0);
+      if (!this.ended && this.at === this.text.length) throw new NeedMoreInput();
+      if (/^[^[({#\])]/.test(this.text.slice(this.at, this.at + 1))) {
+        this.at = from;
+        return false;
+      }
+      return true;
+    });
+  }
+
+  /** Consumes the closing bracket of the list opened on line `since`. Call after `peek`. */
+  leave(opener: string, since: number): void {
+    if (this.text[this.at] !== CLOSES[opener]) this.crossed(opener, since);
+    this.at++;
+  }
+
+  private crossed(opener: string, since: number): never {
+    const closer = this.text.charAt(this.at);
+    throw new RecordError('mismatched', this.lineNumber, { opener, closer, since });
+  }
+
+  /** Returns the next value, or null if more input is needed. */
+  next(): { readonly value: Edn } | null {
+    return this.atomically(() => ({ value: this.value(0) }));
+  }
+
+  /** Runs `read`, but restores the position and returns null if the input runs out. */
+  private atomically<T>(read: () => T): T | null {
+    const { at } = this;
+    const size = this.text.length - at;
+    if (!this.ended && size < Math.min(this.retryLength, RECORD_LIMITS.event)) return null;
+    const comments = this.comments.length;
+    try {
+      const found = read();
+      this.retryLength = 0;
+      return found;
+    } catch (error) {
+      if (!(error instanceof NeedMoreInput)) throw error;
+      this.at = at;
+      this.comments.length = comments;
+    }
+    if (size > RECORD_LIMITS.event) {
+      throw new RecordError('too-long', this.lineNumber, { limit: RECORD_LIMITS.event });
+    }
+    this.retryLength = size * 2;
+    return null;
+  }
+
+  private lineAt(position: number): number {
+    if (position < this.counted) {
+      // Only error messages look backwards, to an opening bracket.
+      return this.line - newlines(this.text, position, this.counted);
+    }
+    this.line += newlines(this.text, this.counted, position);
+    this.counted = position;
+    return this.line;
+  }
+
+  /** Handles running out of input inside the value that starts at `from`. */
+  private open(from: number): never {
+    if (!this.ended) throw new NeedMoreInput();
+    throw new RecordError('unclosed', this.lineAt(from), { opener: this.text[from]! });
+  }
+
+  private match(pattern: RegExp): string | null {
+    pattern.lastIndex = this.at;
+    const found = pattern.exec(this.text)?.[0];
+    if (found === undefined) return null;
+    this.at += found.length;
+    return found;
+  }
+
+  /** Skips whitespace, comments and values discarded by `#_`. */
+  private skip(depth: number): void {
+    for (;;) {
+      let code = this.text.charCodeAt(this.at);
+      while (code === 32 || code === 44 || code === 10) code = this.text.charCodeAt(++this.at);
+      // Fast path: these characters can only start a value.
+      if (code === 34 || (code > 35 && code !== 59 && code < 128)) return;
+      this.match(SPACE);
+      if (this.text[this.at] === ';') {
+        const comment = this.match(COMMENT)!;
+        if (this.at === this.text.length && !this.ended) throw new NeedMoreInput();
+        if (depth === 0) this.comments.push(comment);
+      } else if (this.text.startsWith('#_', this.at)) {
+        this.at += 2;
+        this.value(depth + 1);
+      } else return;
+    }
+  }
+
+  private value(depth: number): Edn {
+    if (depth > RECORD_LIMITS.depth) {
+      throw new RecordError('too-deep', this.lineAt(this.at), { limit: RECORD_LIMITS.depth });
+    }
+    this.skip(depth);
+    const from = this.at;
+    const whole = this.wholeNumber();
+    if (whole !== null) return whole;
+    const first = this.text[from];
+    if (first === undefined) {
+      if (!this.ended) throw new NeedMoreInput();
+      throw new RecordError('breaks-off', this.lineAt(from));
+    }
+    if (first === '{') return this.map(depth);
+    if (first === '[' || first === '(') return this.items(depth);
+    if (first === '"') return this.string();
+    if (first === '\\') return this.character();
+    if (first === '}' || first === ']' || first === ')') {
+      throw new RecordError('unopened', this.lineAt(from), { closer: first });
+    }
+    if (this.text.startsWith('#{', from)) {
+      this.at++;
+      return this.items(depth);
+    }
+    const token = this.match(TOKEN)!;
+    if (this.at === this.text.length && !this.ended) throw new NeedMoreInput();
+    // Drop the tag and return the tagged value.
+    if (token.startsWith('#') && !token.startsWith('##')) return this.value(depth + 1);
+    const known = atom(token);
+    return known === undefined ? this.refuse(token, from) : known;
+  }
+
+  /** Fast path for plain integers. Returns null for other tokens, over 15 digits, or a possibly incomplete number. */
+  private wholeNumber(): number | null {
+    const { text, at: from } = this;
+    let [at, value] = [from, 0];
+    let code = text.charCodeAt(at);
+    if (code === 48) return null;
+    for (; code >= 48 && code <= 57; code = text.charCodeAt(++at)) value = 10 * value + code - 48;
+    const isOver = code === 32 || code === 93 || code === 44 || code === 125;
+    if (at === from || at - from > 15 || !isOver) return null;
+    this.at = at;
+    return value;
+  }
+
+  private refuse(token: string, from: number): never {
+    throw new RecordError('not-edn', this.lineAt(from), { text: inputExcerpt(token) });
+  }
+
+  private items(depth: number): Edn[] {
+    const from = this.at++;
+    const items: Edn[] = [];
+    while (!this.closed(from, depth)) items.push(this.value(depth + 1));
+    return items;
+  }
+
+  private map(depth: number): Edn {
+    const from = this.at++;
+    const fields = new Map<string, Edn>();
+    while (!this.closed(from, depth)) {
+      const key = this.value(depth + 1);
+      const name = ednKeyName(key);
+      if (fields.has(name)) {
+        throw new RecordError('twice', this.lineAt(this.at), { field: inputExcerpt(name) });
+      }
+      if (this.closed(from, depth)) {
+        throw new RecordError('odd-map', this.lineAt(this.at), { field: inputExcerpt(name) });
+      }
+      fields.set(name, this.value(depth + 1));
+    }
+    return Object.fromEntries(fields);
+  }
+
+  /** Consumes the bracket that closes the one at `from`, if it is next. Throws on a mismatch. */
+  private closed(from: number, depth: number): boolean {
+    this.skip(depth + 1);
+    const here = this.text[this.at];
+    if (here === undefined) this.open(from);
+    if (here !== '}' && here !== ']' && here !== ')') return false;
+    const opener = this.text[from]!;
+    if (here !== CLOSES[opener]) this.crossed(opener, this.lineAt(from));
+    this.at++;
+    return true;
+  }
+
+  private string(): string {
+    const from = this.at++;
+    let text = '';
+    for (;;) {
+      text += this.match(PLAIN) ?? '';
+      const next = this.text[this.at++];
+      if (next === '"') return text;
+      const escape = next === undefined ? undefined : this.text[this.at++];
+      if (escape === undefined) this.open(from);
+      if (escape === 'u') {
+        if (this.text.length < this.at + 4) this.open(from);
+        const digits = this.text.slice(this.at, (this.at += 4));
+        if (!/^[\da-fA-F]{4}$/.test(digits)) this.refuse(`\\u${digits}`, from);
+        text += String.fromCharCode(Number.parseInt(digits, 16));
+      } else text += ESCAPES.get(escape) ?? this.refuse(`\\${escape}`, from);
+    }
+  }
+
+  private character(): string {
+    const from = this.at;
+    const token = this.match(CHARACTER);
+    if (this.at === this.text.length && !this.ended) throw new NeedMoreInput();
+    const name = token?.slice(1) ?? '';
+    if (/^.$/su.test(name)) return name;
+    const code = /^u([\da-fA-F]{4})$/.exec(name)?.[1];
+    if (code !== undefined) return String.fromCharCode(Number.parseInt(code, 16));
+    return CHARACTERS.get(name) ?? this.refuse(`\\${name}`, from);
+  }
+}
+
+/** Parses a scalar token. Returns undefined if it is invalid. */
+function atom(token: string): Edn | undefined {
+  if (token === 'nil') return null;
+  if (token === 'true') return true;
+  if (token === 'false') return false;
+  if (token.startsWith(':')) return token.length > 1 ? token.slice(1) : undefined;
+  if (NUMBER.test(token)) return number(token);
+  if (/^[+-]?\d/.test(token)) return OTHER_NUMBER.test(token) ? token : undefined;
+  return new BareWord(token);
+}
+
+/** Converts an EDN value to the string used as its map key. */
+export function ednKeyName(key: Edn): string {
+  if (key instanceof BareWord) return key.word;
+  return typeof key === 'string' ? key : JSON.stringify(key);
+}
+
+/** Parses a number. An integer outside the safe range is kept as a string of digits. */
+function number(token: string): number | string {
+  const digits = token.replace(/[NM]$/, '');
+  const value = Number(digits);
+  return Number.isSafeInteger(value) || !/^[+-]?\d+$/.test(digits) ? value : digits;
+}
+
+function newlines(text: string, from: number, to: number): number {
+  let count = 0;
+  for (let at = from; at < to; at++) {
+    const code = text.charCodeAt(at);
+    if (code === 10 || (code === 13 && text.charCodeAt(at + 1) !== 10)) count++;
+  }
+  return count;
+}
+
+/** Returns `value`, or throws if it contains a symbol, which would otherwise pass for data. */
+export function rejectSymbols<T extends Edn | undefined>(value: T, line: number): T {
+  if (value instanceof BareWord)
+    throw new RecordError('not-edn', line, { text: inputExcerpt(value.word) });
+  if (Array.isArray(value)) {
+    for (const part of value as readonly Edn[])
+      if (typeof part === 'object') rejectSymbols(part, line);
+  } else if (typeof value === 'object' && value !== null) {
+    for (const part of Object.values(value)) rejectSymbols(part, line);
+  }
+  return value;
+}
+
+/** Parses the first value of a short text (null if there is none) and returns the remaining text. */
+export function ednValue(text: string, line: number): { value: Edn; rest: string } {
+  const reader = new EdnText(line);
+  reader.push(text);
+  reader.end();
+  const value = reader.peek() === '' ? null : reader.next()!.value;
+  return { value, rest: reader.rest.trim() };
+}

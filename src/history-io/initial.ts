@@ -1,0 +1,274 @@
+/** Infers the initial state of a history whose file does not give one. */
+import { byKey, operationsOf } from '../engine/index.ts';
+import type { RecordedEvent, RecordedModel } from '../engine/index.ts';
+
+/** Maximum number of candidate initial values to check per key. */
+const POSSIBLE = 8;
+
+/** Candidate initial states for one key or for the whole history. */
+export interface InitialCandidates {
+  /** Null means the whole history. */
+  readonly key: string | null;
+  /** Candidates, most likely first. Empty if the events do not determine any. */
+  readonly values: readonly unknown[];
+  readonly doubts?: readonly SuspectInitialValue[];
+}
+
+/** A value read from a key before any write of it to that key: either the initial value or a bug. */
+export interface SuspectInitialValue {
+  readonly key: string | null;
+  readonly value: unknown;
+  /** True if the value is treated as a bug. */
+  readonly isRejected: boolean;
+}
+
+/**
+ * Infers initial states, per key where keys are independent objects. `absent` holds keys that a failure reported
+ * missing. `isNamed` is true if the model was specified rather than inferred.
+ */
+export function initialCandidates(
+  model: RecordedModel,
+  events: readonly RecordedEvent[],
+  absent: ReadonlySet<string | null>,
+  isNamed: boolean,
+): readonly InitialCandidates[] {
+  if (model === 'multi-register') return [firstTable(events)];
+  if (!OWN.has(model)) return [{ key: null, values: beginningsOf(model, events) }];
+  if (events.length === 0) return [{ key: null, values: [null] }];
+  const origins = new Origins();
+  for (const event of events) {
+    const { type, f, key } = event;
+    if (type === 'invoke' && f !== 'read') origins.written(key, madeBy(event));
+    if (type === 'ok' && f !== 'write') origins.read(key, seenBy(event));
+  }
+  return [...byKey(events)].map(([key, own]) => {
+    const candidates = firstValues(own);
+    const answers = own.filter(({ type }) => type === 'ok');
+    const isNil = ({ f, value }: RecordedEvent): boolean => f === 'read' && value === null;
+    // A key found absent started absent, unless nil was written to it.
+    if (!origins.wasGiven(key, null)) {
+      const isJepsen = model === 'cas-jepsen';
+      if (absent.has(key) || (!isJepsen && answers.some(isNil))) return { key, values: [null] };
+      // In Jepsen's model a nil read is unknown. If that model was only inferred, a first nil means absent.
+      if (isJepsen && !isNamed && answers.slice(0, 1).some(isNil)) {
+        const unwritten = candidates.filter((value) => origins.isUnwritten(key, value));
+        const doubts = unwritten.map((value) => ({ key, value, isRejected: true }));
+        return { key, values: [null], doubts };
+      }
+    }
+    const possible = candidates.filter((value) => !origins.isAnothers(key, value));
+    // Rank values that are also written to the key last: a read may have seen that write instead.
+    const isGiven = (value: unknown): number => Number(origins.wasGiven(key, value));
+    return {
+      key,
+      values: possible.sort((a, b) => isGiven(a) - isGiven(b)).slice(0, POSSIBLE),
+      doubts: candidates.flatMap((value) => origins.doubtOf(key, value) ?? []),
+    };
+  });
+}
+
+type KeysByValue = Map<string, Set<string | null>>;
+
+/** Tracks, per value, the keys it was written to and the keys it was read from before that. Feed events in order. */
+class Origins {
+  private readonly given: KeysByValue = new Map();
+  private readonly unwritten: KeysByValue = new Map();
+  /** Values read before they were written to any key, such as a common initial 0. */
+  private readonly early = new Set<string>();
+
+  written(key: string | null, value: unknown): void {
+    const name = JSON.stringify(value);
+    this.given.set(name, (this.given.get(name) ?? new Set()).add(key));
+  }
+
+  read(key: string | null, value: unknown): void {
+    if (value === null || this.wasGiven(key, value)) return;
+    const name = JSON.stringify(value);
+    if (!this.given.has(name)) this.early.add(name);
+    this.unwritten.set(name, (this.unwritten.get(name) ?? new Set()).add(key));
+  }
+
+  wasGiven(key: string | null, value: unknown): boolean {
+    return this.given.get(JSON.stringify(value))?.has(key) === true;
+  }
+
+  /** True if the value was read from the key before it was written there. */
+  isUnwritten(key: string | null, value: unknown): boolean {
+    return this.unwritten.get(JSON.stringify(value))?.has(key) === true;
+  }
+
+  /** True if the value was written only to other keys and never read before that: the store mixed up keys. */
+  isAnothers(key: string | null, value: unknown): boolean {
+    const name = JSON.stringify(value);
+    const isWritten = value !== null && this.given.has(name);
+    return isWritten && !this.wasGiven(key, value) && !this.early.has(name);
+  }
+
+  /**
+   * Flags a value read from the key when it had been written only to other keys. If it is later written to this
+   * key too, values are reused, so it is not rejected as an initial value.
+   */
+  doubtOf(key: string | null, value: unknown): SuspectInitialValue | null {
+    if (!this.isUnwritten(key, value) || this.early.has(JSON.stringify(value))) return null;
+    return { key, value, isRejected: this.isAnothers(key, value) };
+  }
+}
+
+const seenBy = ({ f, value }: RecordedEvent): unknown =>
+  f === 'read' ? value : Array.isArray(value) ? (value[0] as unknown) : null;
+
+const madeBy = ({ f, value }: RecordedEvent): unknown =>
+  f === 'cas' && Array.isArray(value) ? (value[1] as unknown) : value;
+
+const OWN: ReadonlySet<RecordedModel> = new Set([
+  'register',
+  'update-register',
+  'cas-register',
+  'cas-jepsen',
+  'cas-strict',
+]);
+
+function beginningsOf(model: RecordedModel, events: readonly RecordedEvent[]): readonly unknown[] {
+  switch (model) {
+    case 'kv-append':
+      return [''];
+    case 'counter':
+    case 'eventual-counter':
+      return [0];
+    case 'set':
+    case 'eventual-set':
+    case 'queue':
+    case 'unordered-queue':
+      return [[]];
+    // In Elle's transactions every key starts as nil.
+    case 'list-append':
+    case 'rw-register':
+      return [{}];
+    case 'bank':
+      return firstBalances(events);
+    case 'multi-register':
+    case 'register':
+    case 'update-register':
+    case 'cas-register':
+    case 'cas-jepsen':
+    case 'cas-strict':
+    case 'mutex':
+    case 'unchecked':
+    case 'merging':
+    default:
+      return [null];
+  }
+}
+
+/**
+ * Candidate initial values of a register, in order: values seen by operations invoked before any write completed,
+ * then nil, then values expected by an early cas that may have succeeded.
+ */
+function firstValues(events: readonly RecordedEvent[]): readonly unknown[] {
+  const changed = new Set<string | null>();
+  const refused = refusedOnly(events);
+  const early = new Set<number | string>();
+  const [seen, expected] = [new Map<string, unknown>(), new Map<string, unknown>()];
+  const note = (values: Map<string, unknown>, value: unknown): unknown =>
+    values.set(JSON.stringify(value), value);
+  for (const { process, type, f, key, value } of events) {
+    const [first] = Array.isArray(value) ? (value as readonly unknown[]) : [null];
+    if (type === 'invoke') {
+      if (changed.has(key)) continue;
+      early.add(process);
+      if (f === 'cas') note(expected, first);
+      continue;
+    }
+    if (early.delete(process) && type === 'ok' && f !== 'write') {
+      note(seen, f === 'read' ? value : first);
+    }
+    if (type === 'ok' && f !== 'read') changed.add(key);
+  }
+  const all = new Map([...seen, ['null', null] as const, ...expected]);
+  for (const value of refused) if (value !== 'null') all.delete(value);
+  return [...all.values()];
+}
+
+/** JSON of the values that only failed writes carried. No read may see these, even as the initial value. */
+function refusedOnly(events: readonly RecordedEvent[]): ReadonlySet<string> {
+  const isChange = ({ f }: RecordedEvent): boolean => f === 'write' || f === 'cas';
+  const open = new Map<number | string, string>();
+  const [failed, others] = [new Set<string>(), new Set<string>()];
+  for (const event of events) {
+    const { process, type, f } = event;
+    if (type === 'invoke' && isChange(event)) open.set(process, JSON.stringify(madeBy(event)));
+    const value = open.get(process);
+    if (type === 'invoke' || value === undefined) continue;
+    open.delete(process);
+    if (type !== 'fail') others.add(value);
+    // A failed cas does not count: it may have failed because its new value was already there.
+    else if (f === 'write') failed.add(value);
+  }
+  for (const value of [...others, ...open.values()]) failed.delete(value);
+  return failed;
+}
+
+/** Initial state of a multi-register: the values that transactions read before they were written. */
+function firstTable(events: readonly RecordedEvent[]): InitialCandidates {
+  const origins = new Origins();
+  const table = new Map<string, unknown>();
+  for (const { type, value } of events) {
+    // `fail` and `info` events may carry an error instead of steps.
+    if (type !== 'invoke' && type !== 'ok') continue;
+    for (const [f, name, of] of value as readonly (readonly [string, string | number, unknown])[]) {
+      const key = String(name);
+      if (f.startsWith('w')) origins.written(key, of);
+      else if (type === 'ok' && of !== null) {
+        origins.read(key, of);
+        if (!origins.wasGiven(key, of) && !table.has(key)) table.set(key, of);
+      }
+    }
+  }
+  const possible = [...table].filter(([key, of]) => !origins.isAnothers(key, of));
+  const doubts = [...table].flatMap(([key, of]) => origins.doubtOf(key, of) ?? []);
+  return { key: null, values: [Object.fromEntries(possible)], doubts };
+}
+
+/** Maximum number of transfers concurrent with the first read. Every subset of them is tried. */
+const DOUBTFUL = 3;
+
+interface Transfer {
+  readonly from: unknown;
+  readonly to: unknown;
+  readonly amount: number;
+}
+
+/**
+ * Candidate initial balances: the first read, minus all earlier transfers and each subset of the concurrent ones.
+ * With too many of those, returns [null], and the check starts from the first read.
+ */
+function firstBalances(events: readonly RecordedEvent[]): readonly unknown[] {
+  const at = events.findIndex(({ type, f }) => type === 'ok' && f === 'read');
+  if (at < 0) return [];
+  const operations = operationsOf(events);
+  const read = operations.find(({ end }) => end === at)!;
+  const begun = operations.filter(
+    ({ f, type, call }) => f === 'transfer' && type !== 'fail' && call < at,
+  );
+  const [over, doubtful] = [true, false].map((isOver) =>
+    begun.filter(({ end }) => end < read.call === isOver).map(({ asked }) => asked as Transfer),
+  ) as [Transfer[], Transfer[]];
+  if (doubtful.length > DOUBTFUL) return [null];
+  const seen = (which: number): readonly Transfer[] =>
+    doubtful.filter((_, i) => (which & (1 << i)) !== 0);
+  return Array.from({ length: 1 << doubtful.length }, (_, which) =>
+    undone(events[at]!.value as Readonly<Record<string, number>>, [...over, ...seen(which)]),
+  );
+}
+
+function undone(
+  balances: Readonly<Record<string, number>>,
+  transfers: readonly Transfer[],
+): Readonly<Record<string, number>> {
+  const before = { ...balances };
+  for (const { from, to, amount } of transfers) {
+    before[String(from)] = (before[String(from)] ?? 0) + amount;
+    before[String(to)] = (before[String(to)] ?? 0) - amount;
+  }
+  return before;
+}

@@ -1,0 +1,43 @@
+/** Splits streamed text into lines, at LF, CRLF or CR. */
+
+export class LineSplitter {
+  private readonly limit: number;
+  private rest = '';
+  private tooLong = false;
+  private isSplit = false;
+
+  /** Lines longer than `limit` characters are discarded. */
+  constructor(limit: number) {
+    this.limit = limit;
+  }
+
+  /** Returns the newly completed lines, with null for each line that is too long. */
+  push(text: string): (string | null)[] {
+    // A CRLF may be split across two chunks.
+    const whole = this.isSplit && text.startsWith('\n') ? text.slice(1) : text;
+    if (text !== '') this.isSplit = text.endsWith('\r');
+    const parts = whole.split(/\r\n|\r|\n/);
+    const last = parts.pop()!;
+    const lines = parts.map((part) => this.complete(part));
+    this.extend(last);
+    return lines;
+  }
+
+  /** Returns the final unterminated line, if any. */
+  end(): (string | null)[] {
+    return this.rest === '' && !this.tooLong ? [] : [this.complete('')];
+  }
+
+  private complete(part: string): string | null {
+    this.extend(part);
+    const line = this.tooLong ? null : this.rest;
+    this.rest = '';
+    this.tooLong = false;
+    return line;
+  }
+
+  private extend(part: string): void {
+    this.tooLong ||= this.rest.length + part.length > this.limit;
+    this.rest = this.tooLong ? '' : this.rest + part;
+  }
+}

@@ -1,0 +1,82 @@
+/**
+ * Parses a Jepsen log, `INFO [2024-05-02 10:15:17,423] jepsen worker 0 - jepsen.util 0 :invoke :read nil`, or
+ * Porcupine's event-only form, `INFO jepsen.util - 0 :invoke :read nil`. Other log output in a Jepsen log is
+ * skipped. A malformed event line is an error, because skipping it could change the verdict.
+ */
+import { HistoryBuilder } from './builder.ts';
+import { ednValue, rejectSymbols } from './edn.ts';
+import { RECORD_LIMITS } from './limits.ts';
+import { LineSplitter } from './lines.ts';
+import { RecordError, inputExcerpt } from './problem.ts';
+import { broken, buildRecord } from './record.ts';
+import type { Notation, ReadOptions, ReadRecord } from './record.ts';
+
+const EVENT = /(?:^|\s)(\d+|:nemesis)\s+:(invoke|ok|fail|info)\s+:([^\s:]+)(?:\s+(.*))?$/;
+/** Matches lines that look like Jepsen events, even if malformed. */
+const LIKE_EVENT = /\bjepsen\.util\b.*?\s(?:\d+|:nemesis)\s+:/;
+/**
+ * Tells the formats apart: Jepsen logs have timestamps; Porcupine's do not, and its models treat a failed cas more
+ * strictly. A Jepsen store's `history.txt` has only the events.
+ */
+const PORCUPINES = /^INFO\s+jepsen\.util - /;
+const DATED = /\d{4}-\d\d-\d\d[ T]\d\d:\d\d/;
+
+export class LogLines implements Notation {
+  private readonly options: ReadOptions;
+  private readonly lines = new LineSplitter(RECORD_LIMITS.event);
+  private readonly builder = new HistoryBuilder();
+  private line = 0;
+  private failed: ReadRecord | null = null;
+  private isDated = false;
+  private isPorcupines = false;
+
+  constructor(options: ReadOptions) {
+    this.options = options;
+  }
+
+  push(text: string): ReadRecord[] {
+    if (this.failed === null) this.take(this.lines.push(text));
+    return [];
+  }
+
+  end(): ReadRecord[] {
+    if (this.failed === null) this.take(this.lines.end());
+    return [
+      this.failed ?? buildRecord(this.builder, this.options, this.isPorcupines ? 'log' : 'edn', 1),
+    ];
+  }
+
+  private take(lines: readonly (string | null)[]): void {
+    try {
+      for (const line of lines) this.add(line, ++this.line);
+    } catch (error) {
+      this.failed = broken(error, this.options.name);
+    }
+  }
+
+  private add(text: string | null, line: number): void {
+    if (text === null) throw new RecordError('too-long', line, { limit: RECORD_LIMITS.event });
+    if (text.trim() === '') return;
+    const found = EVENT.exec(text.trimEnd());
+    this.isDated ||= DATED.test(text);
+    this.isPorcupines ||= PORCUPINES.test(text);
+    if (!found) {
+      if (this.isDated && !LIKE_EVENT.test(text)) return;
+      throw new RecordError('not-a-log-line', line, { text: inputExcerpt(text.trim()) });
+    }
+    const [, process, type, f, payload = ''] = found;
+    if (process === ':nemesis') return;
+    const { value, rest } = ednValue(payload, line);
+    // Text after the value is a free-form error; keep only its first word or code.
+    const word = /[\w-]+/.exec(rest)?.[0] ?? rest;
+    const others = rest === '' ? {} : { error: /^\d+$/.test(word) ? Number(word) : word };
+    const event = {
+      process: Number(process),
+      type,
+      f,
+      value: rejectSymbols(value, line),
+      key: null,
+    };
+    this.builder.add({ ...event, others }, line);
+  }
+}

@@ -1,0 +1,212 @@
+/**
+ * Parses the `Input` and `Output` of a Porcupine operation. These are user-defined, so only the shapes of
+ * Porcupine's key-value example and MIT 6.5840's labs are supported, plus common status names. Any other field or
+ * status produces a warning.
+ */
+import { RecordError, inputExcerpt } from './problem.ts';
+import { httpStatusOf, isErrorText, statusOf } from './status.ts';
+import type { Status } from './status.ts';
+import type { Warnings } from './warnings.ts';
+
+export type PorcupineFields = Readonly<Record<string, unknown>>;
+
+const isObject = (value: unknown): value is PorcupineFields =>
+  typeof value === 'object' && value !== null && !Array.isArray(value);
+
+const plainName = (name: string): string => name.toLowerCase().replaceAll('_', '');
+
+/** The object's fields, with names lower-cased and underscores removed. Returns {} for a non-object. */
+export function normalizedFields(value: unknown): PorcupineFields {
+  if (!isObject(value)) return {};
+  return Object.fromEntries(Object.entries(value).map(([name, of]) => [plainName(name), of]));
+}
+
+/** The source line being parsed, and the collector for its warnings. */
+export interface Place {
+  readonly line: number;
+  readonly warnings: Warnings;
+}
+
+export function warnOfOthers(
+  value: unknown,
+  known: readonly string[],
+  prefix: string,
+  { line, warnings }: Place,
+): void {
+  for (const name of isObject(value) ? Object.keys(value) : []) {
+    if (known.includes(plainName(name))) continue;
+    warnings.add('unread-field', line, { field: inputExcerpt(`${prefix}${name}`) });
+  }
+}
+
+export interface PorcupineRequest {
+  readonly f: string;
+  readonly key: unknown;
+  readonly value: unknown;
+  /** The version that a put expects. Undefined if the input has none. */
+  readonly version: number | undefined;
+  readonly isNumbered: boolean;
+}
+
+/** Maps operation names, and the numbers used in Porcupine's key-value example, to model operations. */
+const NAMES = new Map(
+  Object.entries({
+    '0': 'get',
+    '1': 'put',
+    '2': 'append',
+    get: 'get',
+    read: 'read',
+    put: 'put',
+    write: 'write',
+    set: 'put',
+    append: 'append',
+  }),
+);
+
+export const isRead = ({ f }: PorcupineRequest): boolean => f === 'get' || f === 'read';
+/** Go serializes an unused field as its zero value. */
+const isZero = (value: unknown): boolean => (value ?? '') === '' || value === 0;
+
+export function requestOf(input: unknown, place: Place): PorcupineRequest {
+  const { line } = place;
+  const { op, key, value, version } = normalizedFields(input);
+  if (op === undefined || op === null)
+    throw new RecordError('missing', line, { field: 'Input.Op' });
+  const name = inputExcerpt(op).trim().toLowerCase();
+  const f = NAMES.get(name);
+  if (f === undefined) {
+    const known = 'get, put, append, read, write';
+    throw new RecordError('unknown-operation', line, {
+      f: inputExcerpt(op),
+      model: 'kv-append',
+      known,
+    });
+  }
+  warnOfOthers(input, ['op', 'key', 'value', 'version'], 'Input.', place);
+  const isNumbered = /^\d$/.test(name);
+  const request = { f, key, value, version: versionOf('Input', version, line), isNumbered };
+  // The value does not fit, so this file numbers its operations differently from Porcupine's example.
+  if (isNumbered && (isRead(request) ? !isZero(value) : value === undefined)) {
+    throw new RecordError('operation-number', line, { number: name, f });
+  }
+  if (isRead(request) && !isZero(value)) {
+    place.warnings.add('unread-field', line, { field: 'Input.Value' });
+  }
+  return request;
+}
+
+function versionOf(part: string, version: unknown, line: number): number | undefined {
+  if (version === undefined || typeof version === 'number') return version;
+  const parameters = { field: `${part}.Version`, expected: 'number', found: inputExcerpt(version) };
+  throw new RecordError('wrong-type', line, parameters);
+}
+
+export interface Answer {
+  readonly status: Status;
+  readonly value: unknown;
+  readonly version: number | undefined;
+  /** For an unrecognized status that might be a real reply: the status to use in that case. */
+  readonly ifAnswered?: Status;
+}
+
+/** The status that true and false mean in each status field. */
+const FLAGS = new Map<string, readonly [yes: Status, no: Status]>([
+  ['ok', ['ok', 'fail']],
+  ['success', ['ok', 'fail']],
+  ['status', ['ok', 'fail']],
+  ['exists', ['ok', 'absent']],
+  ['found', ['ok', 'absent']],
+  ['err', ['unknown', 'ok']],
+  ['error', ['unknown', 'ok']],
+  ['timeout', ['unknown', 'ok']],
+  ['unknown', ['unknown', 'ok']],
+]);
+export const STATUS_FIELDS: readonly string[] = [...FLAGS.keys()];
+/** Precedence when status fields disagree: the most cautious wins. */
+const CAUTION: readonly Status[] = ['unknown', 'absent', 'mismatch', 'fail'];
+
+interface Stated {
+  readonly text: string;
+  /** Null if the value is not recognized. */
+  readonly status: Status | null;
+  /** True for a boolean field. An unrecognized boolean is ignored if another field gives a reason. */
+  readonly isFlag: boolean;
+  readonly isError: boolean;
+}
+
+function statedBy(name: string, value: unknown, reads: boolean): readonly Stated[] {
+  const flag = FLAGS.get(name);
+  if (!flag || value === null) return [];
+  const text = inputExcerpt(value);
+  const isErrorField = name === 'err' || name === 'error';
+  const isFlag = typeof value === 'boolean';
+  const understood = (): Status | null => {
+    // Ambiguous: on a write, `found` describes the old value; on a read, `ok` may mean found or answered.
+    if (reads ? flag[1] === 'fail' && value === false : flag[1] === 'absent') return null;
+    if (isFlag) return flag[value ? 0 : 1];
+    if (isErrorField && value === 0) return 'ok';
+    const word = typeof value === 'string' ? statusOf(value) : null;
+    return word ?? (name === 'status' ? httpStatusOf(text, reads) : null);
+  };
+  const isError = isErrorField || isErrorText(text);
+  return [{ text: inputExcerpt(`${name} ${text}`), status: understood(), isFlag, isError }];
+}
+
+/** Combines all status fields. An unrecognized one makes the outcome unknown. */
+function outcomeOf(
+  stated: readonly Stated[],
+  reads: boolean,
+  { line, warnings }: Place,
+): Pick<Answer, 'status' | 'ifAnswered'> {
+  const status = CAUTION.find((each) => stated.some((one) => one.status === each)) ?? 'ok';
+  const unread = stated.filter((one) => one.status === null && (status === 'ok' || !one.isFlag));
+  if (status === 'unknown' || unread.length === 0) return { status };
+  for (const { text } of unread) warnings.add('unread-status', line, { status: text });
+  const mayBeAnswered = status === 'ok' || (reads && status === 'absent');
+  const isAmbiguous = mayBeAnswered && !unread.some(({ isError }) => isError);
+  return { status: 'unknown', ...(isAmbiguous && { ifAnswered: status }) };
+}
+
+/** `operationFields` are the operation's top-level fields, where some recorders put the status. */
+export function answerOf(
+  request: PorcupineRequest,
+  output: unknown,
+  operationFields: PorcupineFields,
+  place: Place,
+): Answer {
+  const { line, warnings } = place;
+  const reads = isRead(request);
+  const isEcho = (value: unknown): boolean =>
+    isZero(value) || JSON.stringify(value) === JSON.stringify(request.value);
+  const bare = reads || isEcho(output) ? { value: output ?? null } : { status: output };
+  const fields: PorcupineFields = isObject(output) ? normalizedFields(output) : bare;
+  warnOfOthers(output, [...STATUS_FIELDS, 'value', 'version'], 'Output.', place);
+  const stated = [...Object.entries(fields), ...Object.entries(operationFields)].flatMap(
+    ([name, value]) => statedBy(name, value, reads),
+  );
+  // Null is a valid register value but not a string: a get may have found nothing or had no reply.
+  const isMissing = reads && (output === undefined || (output === null && request.f === 'get'));
+  if (isMissing && stated.length === 0) {
+    stated.push({ text: 'output null', status: null, isFlag: false, isError: false });
+  }
+  const outcome = outcomeOf(stated, reads, place);
+  const { status } = outcome;
+  const { value } = fields;
+  const isOnlyKnown = Object.keys(fields).every((name) => FLAGS.has(name));
+  // Recorders often omit an empty string, so a missing value is an error only beside other fields.
+  if (status === 'ok' && reads && value === undefined && !isOnlyKnown) {
+    throw new RecordError('missing', line, { field: 'Output.Value' });
+  }
+  if (status === 'ok' && !reads && !isEcho(value)) {
+    if (request.isNumbered && isZero(request.value)) {
+      const number = request.f === 'put' ? '1' : '2';
+      throw new RecordError('operation-number', line, { number, f: request.f });
+    }
+    warnings.add('unread-field', line, { field: 'Output.Value' });
+  }
+  if (status === 'absent' && reads && !isZero(value)) {
+    warnings.add('unread-field', line, { field: 'Output.Value' });
+  }
+  const version = versionOf('Output', fields['version'], line);
+  return { ...outcome, value: value ?? null, version };
+}

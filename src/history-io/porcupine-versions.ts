@@ -1,0 +1,86 @@
+/**
+ * Translates the versioned store of MIT 6.5840's labs into a strict compare-and-set register of `[value,
+ * version]`. A get returns both; a put succeeds only with the current version (0 if the key is absent). The value
+ * of each expected version is looked up in the history.
+ */
+import { isRead } from './porcupine-fields.ts';
+import type { Answer, PorcupineRequest } from './porcupine-fields.ts';
+import { RecordError } from './problem.ts';
+
+export interface Exchange {
+  readonly request: PorcupineRequest;
+  readonly answer: Answer;
+  readonly line: number;
+}
+
+/** An operation translated into a checker model's terms. */
+export interface Translated {
+  readonly f: string;
+  readonly asked: unknown;
+  /** `info` means the outcome is unknown. */
+  readonly type: 'ok' | 'fail' | 'info';
+  readonly answered: unknown;
+}
+
+const nameOf = (...parts: readonly unknown[]): string => JSON.stringify(parts);
+
+/** `exchanges` must be in call order. */
+export function asCompareAndSet(exchanges: readonly Exchange[]): readonly Translated[] {
+  const puts = exchanges.filter(({ request }) => !isRead(request));
+  const gets = exchanges.filter(({ request, answer }) => isRead(request) && answer.status === 'ok');
+  const made = (status: Answer['status']) =>
+    puts
+      .filter(({ answer }) => answer.status === status)
+      .map(({ request: { key, value, version = 0 } }) => [key, version + 1, value ?? ''] as const);
+  const seen = gets.map(({ request, answer }) => [request.key, answer.version, answer.value ?? '']);
+  // A version's value comes from an acknowledged put, else a read, else the first unanswered put.
+  const values = new Map<string, unknown>();
+  for (const [key, version, value] of [...made('ok'), ...seen, ...made('unknown')]) {
+    if (!values.has(nameOf(key, version))) values.set(nameOf(key, version), value);
+  }
+  const wasSeen = new Set(seen.map((each) => nameOf(...each)));
+  const stateAt = (key: unknown, version: number): unknown =>
+    version === 0 ? null : [values.get(nameOf(key, version)) ?? null, version];
+
+  return exchanges.map((exchange): Translated => {
+    const { request, answer, line } = exchange;
+    if (isRead(request)) return readOf(exchange);
+    const { f, key, version = 0 } = request;
+    if (f === 'append') {
+      const parameters = { f, model: 'cas-strict', known: 'get, put' };
+      throw new RecordError('unknown-operation', line, parameters);
+    }
+    const value = request.value ?? '';
+    const next = [value, version + 1];
+    const pair = [stateAt(key, version), next];
+    const cas = { f: 'cas', asked: pair, answered: pair };
+    // A failed write asserts nothing about the state, unlike a failed cas.
+    const nothing = { f: 'write', asked: next, answered: next, type: 'fail' } as const;
+    switch (answer.status) {
+      case 'ok':
+        return { ...cas, type: 'ok' };
+      case 'mismatch':
+        return { ...cas, type: 'fail' };
+      case 'absent':
+        if (version === 0) throw new RecordError('unsuited-status', line);
+        return { f: 'read', asked: null, type: 'ok', answered: null };
+      case 'fail':
+        return nothing;
+      case 'unknown':
+      default: {
+        const isChosen = nameOf(stateAt(key, version + 1)) === nameOf(next);
+        const matters = isChosen || wasSeen.has(nameOf(key, version + 1, value));
+        return matters ? { ...cas, type: 'info' } : nothing;
+      }
+    }
+  });
+}
+
+function readOf({ answer: { status, value, version }, line }: Exchange): Translated {
+  const read = { f: 'read', asked: null, answered: null };
+  if (status === 'mismatch') throw new RecordError('unsuited-status', line);
+  if (status === 'unknown' || status === 'fail') return { ...read, type: 'fail' };
+  if (status === 'absent' || (!version && (value ?? '') === '')) return { ...read, type: 'ok' };
+  if (version === undefined) throw new RecordError('missing', line, { field: 'Output.Version' });
+  return { ...read, type: 'ok', answered: [value ?? '', version] };
+}

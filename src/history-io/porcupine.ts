@@ -1,0 +1,216 @@
+/**
+ * Parses Porcupine's two history forms, with case-insensitive field names: timed operations `{ClientId, Input,
+ * Call, Output, Return}` and ordered events `{ClientId, Kind, Value, Id}`. At equal times, calls sort before
+ * returns, so the operations count as concurrent.
+ */
+import { HistoryBuilder } from './builder.ts';
+import type { RawEvent, HistoryMetadata } from './builder.ts';
+import {
+  answerOf,
+  normalizedFields,
+  isRead,
+  requestOf,
+  STATUS_FIELDS,
+  warnOfOthers,
+} from './porcupine-fields.ts';
+import type { Answer, PorcupineFields, PorcupineRequest } from './porcupine-fields.ts';
+import { asCompareAndSet } from './porcupine-versions.ts';
+import type { Exchange, Translated } from './porcupine-versions.ts';
+import { RecordError, inputExcerpt } from './problem.ts';
+
+export function isPorcupine(value: unknown): boolean {
+  const { call, input, kind, id, events } = normalizedFields(value);
+  if (call !== undefined && input !== undefined) return true;
+  return kind !== undefined && id !== undefined && events === undefined;
+}
+
+const OPERATION = ['clientid', 'input', 'call', 'output', 'return', 'metadata', ...STATUS_FIELDS];
+const EVENT = ['clientid', 'kind', 'value', 'id', 'metadata'];
+/** Maps an event kind to true for a return. Porcupine's `EventKind` is a bool, with false for a call. */
+const KINDS = new Map([
+  ...['false', '0', 'call', 'callevent'].map((name) => [name, false] as const),
+  ...['true', '1', 'return', 'returnevent'].map((name) => [name, true] as const),
+]);
+
+/** Uses a bigint, because nanoseconds since 1970 exceed a number's precision. */
+type Time = readonly [whole: bigint, rest: number];
+
+const compared = ([a, b]: Time, [c, d]: Time): number => (a < c ? -1 : a > c ? 1 : b - d);
+
+interface Operation {
+  readonly client: string;
+  readonly request: PorcupineRequest;
+  readonly from: Time;
+  readonly callLine: number;
+  answer: Answer;
+  to: Time | null;
+  /** Source line of the reply. */
+  line: number;
+}
+
+const UNANSWERED: Answer = { status: 'unknown', value: null, version: undefined };
+
+export class PorcupineHistory {
+  readonly builder: HistoryBuilder;
+  private readonly operations: Operation[] = [];
+  /** Calls that have not returned, by `Id`. */
+  private readonly open = new Map<string, Operation>();
+  private events = 0n;
+
+  constructor(builder: HistoryBuilder) {
+    this.builder = builder;
+  }
+
+  get length(): number {
+    return this.operations.length;
+  }
+
+  add(item: unknown, line: number): void {
+    const fields = normalizedFields(item);
+    const isEvent = fields['input'] === undefined;
+    const place = { line, warnings: this.builder.warnings };
+    warnOfOthers(item, isEvent ? EVENT : OPERATION, '', place);
+    if (isEvent) return this.addEvent(fields, line);
+    const { input, call, output, return: end } = fields;
+    const operation = this.begin(fields, input, parseTime('Call', call, line), line);
+    if (end === undefined || end === null) {
+      const isAnswered = output !== undefined && output !== null;
+      if (isAnswered && answerOf(operation.request, output, fields, place).status === 'ok') {
+        place.warnings.add('unread-field', line, { field: 'Output' });
+      }
+      return;
+    }
+    operation.answer = answerOf(operation.request, output, fields, place);
+    const { status, ifAnswered } = operation.answer;
+    if (status === 'unknown' && !ifAnswered) return;
+    operation.to = parseTime('Return', end, line);
+    if (compared(operation.to, operation.from) < 0) throw new RecordError('returns-first', line);
+  }
+
+  private addEvent(fields: PorcupineFields, line: number): void {
+    const { kind, value } = fields;
+    const id = inputExcerpt(fields['id']);
+    const returns = KINDS.get(inputExcerpt(kind).toLowerCase());
+    if (returns === undefined) {
+      throw new RecordError('wrong-type', line, {
+        field: 'Kind',
+        expected: 'kind',
+        found: inputExcerpt(kind),
+      });
+    }
+    const now: Time = [this.events++, 0];
+    const open = this.open.get(id);
+    if (returns !== (open !== undefined)) throw new RecordError('unpaired', line, { id });
+    if (!open) {
+      this.open.set(id, this.begin(fields, value, now, line));
+      return;
+    }
+    this.open.delete(id);
+    open.answer = answerOf(open.request, value, {}, { line, warnings: this.builder.warnings });
+    open.to = now;
+    open.line = line;
+  }
+
+  private begin(
+    { clientid }: PorcupineFields,
+    input: unknown,
+    from: Time,
+    line: number,
+  ): Operation {
+    const request = requestOf(input, { line, warnings: this.builder.warnings });
+    const client = inputExcerpt(clientid ?? '');
+    const operation = { client, request, from, callLine: line, answer: UNANSWERED, to: null, line };
+    this.operations.push(operation);
+    return operation;
+  }
+
+  /** Feeds the events to the builder and returns the history metadata implied by the fields. */
+  finish(): Partial<HistoryMetadata> {
+    const operations = this.operations.toSorted((a, b) => compared(a.from, b.from));
+    const isVersioned = operations.some(({ request }) => request.version !== undefined);
+    const translated = isVersioned ? asCompareAndSet(operations) : operations.map(asWritten);
+    if (!isVersioned) this.warnOfAssumptions();
+    const processes = new Processes();
+    const moments: { at: Time; ends: boolean; line: number; event: RawEvent }[] = [];
+    operations.forEach(({ client, request, from, to, callLine, line }, at) => {
+      const { f, asked, type, answered } = translated[at]!;
+      // An operation with no effect and no return time can safely end at its call time.
+      const end = type === 'info' ? null : (to ?? from);
+      const about = {
+        process: processes.take(client, from, end),
+        f,
+        key: request.key ?? undefined,
+      };
+      const call = { ...about, type: 'invoke', value: asked };
+      moments.push({ at: from, ends: false, line: callLine, event: call });
+      if (end === null) return;
+      moments.push({ at: end, ends: true, line, event: { ...about, type, value: answered } });
+    });
+    moments.sort((a, b) => compared(a.at, b.at) || Number(a.ends) - Number(b.ends));
+    for (const { event, line } of moments) this.builder.add(event, line);
+    return { independent: false, ...(isVersioned && { model: 'cas-strict', init: null }) };
+  }
+
+  /** The same history with ambiguous statuses treated as replies, or null if there are none. */
+  ifAnswered(): PorcupineHistory | null {
+    if (!this.operations.some(({ answer }) => answer.ifAnswered)) return null;
+    const other = new PorcupineHistory(new HistoryBuilder());
+    for (const { answer, ...rest } of this.operations) {
+      const { ifAnswered: status = answer.status, value, version } = answer;
+      other.operations.push({ ...rest, answer: { status, value, version } });
+    }
+    return other;
+  }
+
+  private warnOfAssumptions(): void {
+    const { warnings } = this.builder;
+    for (const { request, answer, callLine, line } of this.operations) {
+      if (request.isNumbered) warnings.add('numbered-operations', callLine);
+      if (answer.version !== undefined) {
+        warnings.add('unread-field', line, { field: 'Output.Version' });
+      }
+    }
+  }
+}
+
+/** Translates an operation on a store without versions. */
+function asWritten({ request, answer: { status, value }, line }: Exchange): Translated {
+  const { f } = request;
+  const reads = isRead(request);
+  if (status === 'mismatch' || (status === 'absent' && !reads)) {
+    throw new RecordError('unsuited-status', line);
+  }
+  const asked = reads ? null : request.value;
+  const type = status === 'unknown' ? 'info' : status === 'fail' ? 'fail' : 'ok';
+  return { f, asked, type, answered: reads && status === 'ok' ? value : asked };
+}
+
+/** Splits a client into several processes if its operations overlap or follow an unanswered one. */
+class Processes {
+  /** Per client: the number of processes so far, and when each reusable one becomes free. */
+  private readonly clients = new Map<string, { count: number; ends: Map<string, Time> }>();
+
+  take(client: string, from: Time, to: Time | null): string {
+    const own = this.clients.get(client) ?? { count: 0, ends: new Map<string, Time>() };
+    this.clients.set(client, own);
+    const free = [...own.ends].find(([, end]) => compared(end, from) < 0)?.[0];
+    const process = free ?? (own.count++ === 0 ? client : `${client}/${own.count}`);
+    if (to === null) own.ends.delete(process);
+    else own.ends.set(process, to);
+    return process;
+  }
+}
+
+function parseTime(field: string, value: unknown, line: number): Time {
+  if (typeof value === 'number' && Number.isFinite(value)) {
+    const whole = Math.floor(value);
+    return [BigInt(whole), value - whole];
+  }
+  // The JSON reader keeps very long integers as strings.
+  if (typeof value === 'string' && /^-?\d+$/.test(value)) return [BigInt(value), 0];
+  throw new RecordError('wrong-type', line, {
+    field,
+    expected: 'number',
+    found: inputExcerpt(value),
+  });
+}

@@ -1,0 +1,66 @@
+/** Errors in history files, as a kind and parameters. The messages are in i18n/. */
+
+export type RecordProblemKind =
+  | 'unknown-format'
+  | 'no-history'
+  | 'no-beginning'
+  | 'not-json'
+  | 'breaks-off'
+  | 'spread'
+  | 'unclosed'
+  | 'unopened'
+  | 'mismatched'
+  | 'not-edn'
+  | 'odd-map'
+  | 'twice'
+  | 'too-deep'
+  | 'too-long'
+  | 'too-many'
+  | 'not-a-history'
+  | 'not-an-event'
+  | 'not-a-log-line'
+  | 'missing'
+  | 'wrong-type'
+  | 'unknown-model'
+  | 'unknown-operation'
+  | 'unsuited'
+  | 'not-causal'
+  | 'busy'
+  | 'gone'
+  | 'completes-nothing'
+  | 'other-operation'
+  | 'operation-number'
+  | 'unsuited-status'
+  | 'returns-first'
+  | 'unpaired';
+
+export interface RecordProblem {
+  readonly kind: RecordProblemKind;
+  /** 1-based line in the file. */
+  readonly line: number;
+  /** 0-based event index if the history is on a single line, otherwise null. */
+  readonly event: number | null;
+  /** Message parameters. `since` is a line number, or an event index if `event` is set. */
+  readonly parameters: Readonly<Record<string, string | number>>;
+}
+
+/** Internal to this folder: readers catch it and return a `broken` record. */
+export class RecordError extends Error {
+  readonly problem: RecordProblem;
+
+  constructor(
+    kind: RecordProblemKind,
+    line: number,
+    parameters: RecordProblem['parameters'] = {},
+    event: number | null = null,
+  ) {
+    super(`${kind} in line ${line}`);
+    this.problem = { kind, line, event, parameters };
+  }
+}
+
+/** Formats untrusted input for an error message, truncated to 60 characters. */
+export function inputExcerpt(value: unknown): string {
+  const text = typeof value === 'string' ? value : (JSON.stringify(value) ?? String(value));
+  return text.length > 60 ? `${text.slice(0, 60)}…` : text;
+}

@@ -1,0 +1,90 @@
+/**
+ * Streams history files, so that callers can show progress, cancel, and check each history as it arrives. A
+ * malformed history yields a `broken` record with its line; it is never skipped or partly checked.
+ */
+import { EdnHistories } from './edn-histories.ts';
+import { JsonLines } from './json-lines.ts';
+import { LogLines } from './log-lines.ts';
+import { RecordError } from './problem.ts';
+import { broken } from './record.ts';
+import type { Notation, ReadOptions, ReadRecord, RecordFormat } from './record.ts';
+
+const NOTATIONS = { jsonl: JsonLines, edn: EdnHistories, log: LogLines } as const;
+/** Characters buffered before detecting the format, allowing for leading comments. */
+const BEGINNING = 4096;
+
+export class RecordReader {
+  private readonly options: ReadOptions;
+  private notation: Notation | null = null;
+  private beginning = '';
+
+  constructor(options: ReadOptions) {
+    this.options = options;
+  }
+
+  push(text: string): ReadRecord[] {
+    if (this.notation) return this.notation.push(text);
+    this.beginning += text;
+    return this.beginning.length < BEGINNING ? [] : this.begin();
+  }
+
+  end(): ReadRecord[] {
+    const first = this.notation ? [] : this.begin();
+    return [...first, ...(this.notation?.end() ?? [])];
+  }
+
+  private begin(): ReadRecord[] {
+    // Strip the byte order mark.
+    const text = this.beginning.replace(/^\uFEFF/, '');
+    const content = text.replace(REMARKS, '');
+    const format = this.options.format ?? formatOf(content);
+    if (format !== null) {
+      const notation = new NOTATIONS[format](this.options);
+      this.notation = /^\s*(?:```|~~~)/.test(text) ? new Unfenced(notation) : notation;
+      return this.notation.push(text);
+    }
+    const kind = text.trim() === '' ? 'no-history' : 'unknown-format';
+    this.notation = { push: () => [], end: () => [] };
+    return [broken(new RecordError(kind, 1), this.options.name)];
+  }
+}
+
+/** Leading Markdown code fences and comments, which format detection skips. */
+const REMARKS = /^(?:\s*(?:```|~~~|\/\/|#\s)[^\r\n]*[\r\n]+)+/;
+
+/** Removes Markdown code fence lines before passing the text on. */
+class Unfenced implements Notation {
+  private readonly notation: Notation;
+  private rest = '';
+
+  constructor(notation: Notation) {
+    this.notation = notation;
+  }
+
+  push(text: string): ReadRecord[] {
+    const whole = this.rest + text;
+    const last = Math.max(whole.lastIndexOf('\n'), whole.lastIndexOf('\r')) + 1;
+    this.rest = whole.slice(last);
+    return this.notation.push(unfenced(whole.slice(0, last)));
+  }
+
+  end(): ReadRecord[] {
+    return [...this.notation.push(unfenced(this.rest)), ...this.notation.end()];
+  }
+}
+
+const unfenced = (text: string): string => text.replace(/^[ \t]*(?:```|~~~).*$/gm, '');
+
+/** Matches the start of JSON. A comma-separated list of numbers or strings could also be EDN. */
+const JSON_BEGINS = /^\s*(?:\{\s*["}]|\[[\s[]*(?:\{\s*"|(?:[-\d.]+|"[^"]*")\s*,\s*["\d{[-]))/;
+
+/** Matches an event or any other log line, since many may precede the first event. */
+const LOGGED =
+  /^(?:[^\r\n]*\s:(?:invoke|info)\s|(?:[\d\s:.,T+-]{10,}\S*\s+)?(?:TRACE|DEBUG|INFO|WARN|ERROR)\b)/;
+
+/** Detects the format from the start of the file. Returns null if it is not recognized. */
+export function formatOf(text: string): RecordFormat | null {
+  if (JSON_BEGINS.test(text)) return 'jsonl';
+  if (/^[\s,]*[{[(;#]/.test(text)) return 'edn';
+  return LOGGED.test(text) ? 'log' : null;
+}

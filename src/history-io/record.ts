@@ -1,0 +1,68 @@
+/** Reader output: one record per history in a file, either parsed or broken. */
+import type { RecordedModel } from '../engine/index.ts';
+import type { BuiltHistory, HistoryBuilder, HistoryMetadata } from './builder.ts';
+import type { HistoryFormat } from './models.ts';
+import { RecordError } from './problem.ts';
+import type { RecordProblem } from './problem.ts';
+import type { SessionTransaction } from './transactions.ts';
+
+export type RecordFormat = 'jsonl' | 'edn' | 'log';
+
+export type ReadRecord = { readonly id: string; readonly line: number } & (
+  | (BuiltHistory & {
+      readonly kind: 'history';
+      /** Source line of each event, or null if the history is on a single line. */
+      readonly lines: readonly number[] | null;
+      /** If some statuses are ambiguous: the history with those treated as replies, not unknown outcomes. */
+      readonly ifAnswered?: ReadRecord;
+    })
+  | { readonly kind: 'transactions'; readonly sessions: readonly (readonly SessionTransaction[])[] }
+  | { readonly kind: 'broken'; readonly problem: RecordProblem }
+);
+
+export interface ReadOptions {
+  /** Default name for histories without an id. */
+  readonly name: string;
+  /** Null means detect it from the start of the file. */
+  readonly format: RecordFormat | null;
+  /** Null means use the model that the file names, or infer one from the operations. */
+  readonly model: RecordedModel | null;
+  /** Overrides the initial state of every history. Undefined means use the file's, or infer it. */
+  readonly init?: unknown;
+}
+
+/** A streaming parser for one format: takes text and returns the records completed so far. */
+export interface Notation {
+  push(text: string): ReadRecord[];
+  end(): ReadRecord[];
+}
+
+/** Converts a RecordError to a `broken` record. Rethrows any other error, since that is a bug. */
+export function broken(error: unknown, id: string): ReadRecord & { readonly kind: 'broken' } {
+  if (!(error instanceof RecordError)) throw error;
+  const { problem } = error;
+  return { kind: 'broken', id, line: problem.line, problem };
+}
+
+/** Builds the record for a history whose events each have their own line. */
+export function buildRecord(
+  builder: HistoryBuilder,
+  { name, model, init }: ReadOptions,
+  origin: HistoryFormat,
+  line: number,
+  metadata: Partial<HistoryMetadata> = {},
+): ReadRecord {
+  const asked = {
+    id: name,
+    model: model ?? metadata.model,
+    init: init === undefined ? metadata.init : init,
+    independent: metadata.independent,
+    isDeclared: metadata.isDeclared ?? false,
+  };
+  try {
+    const built = builder.build(asked, origin, line);
+    return { kind: 'history', id: name, line, ...built, lines: builder.lines };
+  } catch (error) {
+    return broken(error, name);
+  }
+}

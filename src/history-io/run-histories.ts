@@ -1,0 +1,147 @@
+/**
+ * Exports a run's client history, one per service, in the `update-register` model. A write carries its version id.
+ * An update's invoke carries the id it would create, and its ok `[seen, made]`. An `info` may take effect from any
+ * state, at any later time, or never. A declined update becomes a read of what it saw. CRDTs and payments are not
+ * registers and the live check skips them, so they get a separate `unchecked` history.
+ */
+import { INITIAL, isRegisterAt, readResultOf } from '../engine/index.ts';
+import type {
+  Micros,
+  OperationRecord,
+  RecordedEvent,
+  ServiceSettings,
+  Simulation,
+} from '../engine/index.ts';
+import { writeHistories } from './write.ts';
+import type { TimedHistory, WrittenFormat } from './write.ts';
+
+interface TimedEvent {
+  readonly event: RecordedEvent;
+  readonly time: Micros;
+}
+
+/** The run's histories as file content. EDN uses Jepsen's transactions unless `updates` is set. */
+export function runText(seen: ObservedRun, format: WrittenFormat, updates = false): string {
+  const histories = runHistories(seen);
+  return writeHistories(
+    format === 'edn' && !updates ? histories.map(forJepsen) : histories,
+    format,
+  );
+}
+
+/** Jepsen has no operations for non-registers, so `unchecked` histories are left as they are. */
+const forJepsen = (history: TimedHistory): TimedHistory =>
+  history.model === 'unchecked' ? history : asTransactions(history);
+
+/**
+ * Converts to transactions that Elle can check directly: an update is a read plus a write, and the initial value
+ * is nil.
+ */
+function asTransactions(history: TimedHistory): TimedHistory {
+  const events = history.events.map((event): RecordedEvent => {
+    return { ...event, f: 'txn', key: null, value: stepsOf(event) };
+  });
+  return { ...history, model: 'rw-register', init: {}, events };
+}
+
+function stepsOf({ type, f, key, value }: RecordedEvent): readonly unknown[] {
+  const read = (seen: unknown): unknown => ['r', key, seen === INITIAL ? null : seen];
+  const write = (made: unknown): unknown => ['w', key, made];
+  if (f === 'read') return [read(type === 'ok' ? value : null)];
+  if (f === 'write') return [write(value)];
+  // An update or cas reads first, but only an ok or a cas records the value read.
+  const [seen, made] = Array.isArray(value) ? (value as readonly unknown[]) : [null, value];
+  return [read(seen), write(made)];
+}
+
+/** The part of a simulation needed for export. Observers of a simulation have it too. */
+export type ObservedRun = Pick<Simulation, 'scenario' | 'run' | 'history'>;
+
+/** Omits unused services. If all are unused, returns one empty history so that the file is readable. */
+export function runHistories(seen: ObservedRun): TimedHistory[] {
+  const all = Object.entries(seen.scenario.services).flatMap(([service, settings]) =>
+    historiesOf(seen, service, settings),
+  );
+  const used = all.filter(({ events }) => events.length > 0);
+  return used.length > 0 ? used : all.slice(0, 1);
+}
+
+/** A service's two histories: one for register keys and an `unchecked` one for the rest. */
+function historiesOf(
+  seen: ObservedRun,
+  service: string,
+  settings: ServiceSettings,
+): TimedHistory[] {
+  const { scenario, run } = seen;
+  const own = seen.history.filter((record) => record.service === service);
+  const keys = [...new Set(own.map(({ op }) => op.key))];
+  const registers = new Set(keys.filter((key) => isRegisterAt(settings, key)));
+  const part = (checked: boolean): ObservedRun => {
+    return { scenario, run, history: own.filter(({ op }) => registers.has(op.key) === checked) };
+  };
+  const rest = historyOf(part(false), service, (record) => uncheckedEvents(record, settings));
+  return [
+    historyOf(part(true), service, fileEvents),
+    { ...rest, id: `${rest.id}/unchecked`, model: 'unchecked', init: null },
+  ];
+}
+
+type Events = readonly [RecordedEvent, RecordedEvent | null];
+
+function historyOf(
+  { scenario, run, history }: ObservedRun,
+  service: string,
+  eventsOf: (record: OperationRecord) => Events,
+): TimedHistory {
+  const events: TimedEvent[] = [];
+  for (const record of history) {
+    const [invoke, completion] = eventsOf(record);
+    events[record.invokedIndex] = { event: invoke, time: record.invokedAt };
+    if (completion) events[record.finishedIndex] = { event: completion, time: record.finishedAt };
+  }
+  // Close the gaps left by other services' events.
+  const own = events.filter(() => true);
+  return {
+    id: `${scenario.name}/${scenario.services[service]?.mode ?? ''}/${run.seed}/${service}`,
+    model: 'update-register',
+    init: INITIAL,
+    events: own.map(({ event }) => event),
+    times: own.map(({ time }) => time),
+  };
+}
+
+/** Records the requested change and the resulting value, since these versions have no total order. */
+function uncheckedEvents(record: OperationRecord, service: ServiceSettings): Events {
+  const { op, process, outcome, reply } = record;
+  const { key } = op;
+  const f = op.f === 'read' ? 'read' : 'update';
+  const asked = op.f === 'update' ? { ...op.change } : null;
+  const invoke: RecordedEvent = { process, type: 'invoke', f, value: asked, key };
+  if (outcome === null) return [invoke, null];
+  const { data, is, seen } = reply ?? {};
+  const left = data === undefined ? seen : { data, ...(is !== undefined && { is }) };
+  const value = outcome === 'ok' && left ? readResultOf(service, key, left) : asked;
+  const type = outcome === 'ok' ? 'ok' : outcome === 'unknown' ? 'info' : 'fail';
+  return [invoke, { process, type, f, value, key }];
+}
+
+function fileEvents(record: OperationRecord): Events {
+  const { op, process, outcome, seen } = record;
+  const { key } = op;
+  const isAnswered = outcome === 'ok' || outcome === 'declined';
+  const isRead =
+    op.f === 'read' || (op.f !== 'cas' && outcome === 'declined' && seen !== undefined);
+  const isBlind = op.f === 'update' && outcome === 'ok' && seen === undefined;
+  const f = isRead ? 'read' : isBlind ? 'write' : op.f;
+  const made = op.f === 'cas' ? [op.expected, record.id] : record.id;
+  const asked = isRead ? null : made;
+  const invoke: RecordedEvent = { process, type: 'invoke', f, value: asked, key };
+  if (outcome === null) return [invoke, null];
+  if (isRead ? isAnswered && seen !== undefined : outcome === 'ok') {
+    const value = isRead ? seen!.id : f === 'update' ? [seen!.id, record.id] : made;
+    return [invoke, { process, type: 'ok', f, value, key }];
+  }
+  // A decline without a version (a mismatched cas) had no effect, so it is exported as a failure.
+  const type = outcome === 'unknown' ? 'info' : 'fail';
+  return [invoke, { process, type, f, value: asked, key }];
+}

@@ -1,0 +1,40 @@
+/** Maps the status strings that history recorders use to outcomes. */
+
+/**
+ * `absent`: the key did not exist. `mismatch`: wrong version. `unknown`: the operation may take effect at any
+ * later time, or never.
+ */
+export type Status = 'ok' | 'fail' | 'absent' | 'mismatch' | 'unknown';
+
+/** MIT 6.5840 has OK, ErrNoKey, ErrVersion and ErrMaybe; Maelstrom has key-does-not-exist. */
+const WORDS: readonly (readonly [Status, RegExp])[] = [
+  ['ok', /^(|ok|success(ful)?|succeeded|committed|nil|null|none|noerror)$/],
+  ['unknown', /timeout|timedout|deadline|^(err)?(maybe|unknown|indeterminate|info)$/],
+  ['absent', /^(err)?(nokey|nosuchkey|(key)?notfound|(key)?doesnotexist)$/],
+  ['mismatch', /^(err)?version(mismatch)?$/],
+  ['fail', /^(fail|failed|aborted|rejected)$/],
+];
+
+/** Returns null if the status is not recognized. */
+export function statusOf(text: string): Status | null {
+  const word = text.toLowerCase().replace(/[\s_<>-]/g, '');
+  return WORDS.find(([, words]) => words.test(word))?.[0] ?? null;
+}
+
+/** Parses an HTTP status such as `200` or `"404 Not Found"`. Excludes 202, which only means queued. */
+export function httpStatusOf(text: string, isRead: boolean): Status | null {
+  const code = /^\s*(\d{3})(\s|$)/.exec(text)?.[1];
+  if (code === '200' || code === '201' || code === '204') return 'ok';
+  return code === '404' && isRead ? 'absent' : null;
+}
+
+/** True if an unrecognized status is clearly an error, such as `ErrBusy` or `503`. */
+export const isErrorText = (text: string): boolean => /^\s*(err|[45]\d\d(\s|$))/i.test(text);
+
+const MAELSTROM_NO_KEY = 20;
+
+/** Whether the `:error` of a Jepsen event says that the key did not exist. */
+export function saysAbsent(error: unknown): boolean {
+  const first: unknown = Array.isArray(error) ? error[0] : error;
+  return first === MAELSTROM_NO_KEY || (typeof first === 'string' && statusOf(first) === 'absent');
+}

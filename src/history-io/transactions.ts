@@ -1,0 +1,37 @@
+/** Transactional histories: the reads and writes of each session's transactions, in session order. */
+import { RecordError, inputExcerpt } from './problem.ts';
+
+export type TransactionStep = readonly [
+  f: 'w' | 'r',
+  key: string | number,
+  value: string | number | null,
+];
+export type SessionTransaction = readonly TransactionStep[];
+
+export function sessionsOf(
+  value: unknown,
+  line: number,
+): readonly (readonly SessionTransaction[])[] {
+  const list = (of: unknown, field: string): readonly unknown[] => {
+    if (Array.isArray(of)) return of;
+    throw new RecordError('wrong-type', line, { field, expected: 'list', found: inputExcerpt(of) });
+  };
+  return list(value, 'sessions').map((session, s) =>
+    list(session, `sessions.${s}`).map((transaction, t) => {
+      const field = `sessions.${s}.${t}`;
+      return list(transaction, field).map((step, at) => {
+        if (isStep(step)) return step;
+        const parameters = { field: `${field}.${at}`, expected: 'step', found: inputExcerpt(step) };
+        throw new RecordError('wrong-type', line, parameters);
+      });
+    }),
+  );
+}
+
+function isStep(step: unknown): step is TransactionStep {
+  if (!Array.isArray(step) || step.length !== 3) return false;
+  const [f, key, value] = step as unknown[];
+  return (f === 'w' || f === 'r') && isName(key) && (value === null || isName(value));
+}
+
+const isName = (value: unknown): boolean => typeof value === 'string' || typeof value === 'number';

@@ -1,0 +1,52 @@
+/** Warnings about what a verdict ignores or assumes, as a kind and parameters. The messages are in i18n/. */
+
+export type RecordWarningKind =
+  | 'unread-field'
+  | 'unread-status'
+  | 'numbered-operations'
+  | 'other-value'
+  | 'absent-after-write'
+  | 'absent-after-read'
+  | 'initial-rejected'
+  | 'initial-of-other-key'
+  | 'no-invocations'
+  | 'unknown-balances'
+  | 'no-answers'
+  | 'no-reads'
+  | 'nil-reads'
+  | 'unchecked'
+  | 'final-reads-differ'
+  | 'not-registers'
+  | 'behind';
+
+export interface RecordWarning {
+  readonly kind: RecordWarningKind;
+  /** Line of the first occurrence, or null if the warning applies to the whole history. */
+  readonly line: number | null;
+  readonly event: number | null;
+  readonly parameters: Readonly<Record<string, string | number>>;
+}
+
+export const warning = (
+  kind: RecordWarningKind,
+  parameters: RecordWarning['parameters'] = {},
+  line: number | null = null,
+): RecordWarning => ({ kind, line, event: null, parameters });
+
+/** Maximum warnings per kind, since every line of a file could have a different error text. */
+const MOST = 10;
+
+/** Collects warnings, keeping only the first occurrence of each. */
+export class Warnings {
+  readonly all: RecordWarning[] = [];
+  private readonly subjects = new Map<RecordWarningKind, Set<string | number>>();
+
+  /** Warnings of one kind are deduplicated by their first parameter. */
+  add(kind: RecordWarningKind, line: number | null, parameters: RecordWarning['parameters'] = {}) {
+    const subjects = this.subjects.get(kind) ?? new Set();
+    const [subject = ''] = Object.values(parameters);
+    if (subjects.has(subject) || subjects.size === MOST) return;
+    this.subjects.set(kind, subjects.add(subject));
+    this.all.push(warning(kind, parameters, line));
+  }
+}

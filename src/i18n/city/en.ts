@@ -1,0 +1,26 @@
+/** Messages for the service time and overload panel. */
+import { count } from '../format.ts';
+
+const plural = (n: number, one: string, many: string): string =>
+  `${count(n)} ${n === 1 ? one : many}`;
+
+export const en = {
+  crowd: {
+    title: 'Service time and overload',
+    lead: 'Replicas take time to handle a message. Choose heavy traffic to fill their queues.',
+    work: 'Service time per message',
+    noTime: 'No time',
+    workFor: (p: { millis: string }) => `${p.millis} ms`,
+    workMeans:
+      'When messages come faster than a replica handles them, they wait in its queue of 32. A request that finds the queue full is refused at once: that is overload.',
+    soFar: 'So far',
+    overload: (p: { n: number; of: number }) =>
+      `${count(p.n)} of ${plural(p.of, 'request', 'requests')} refused for overload.`,
+    waiting: (p: { place: string; n: number }) =>
+      `The longest queue is at ${p.place}: ${plural(p.n, 'message', 'messages')}.`,
+    noQueue: 'All queues are empty.',
+    show: 'Show the refused ones',
+  },
+};
+
+export type CityMessages = typeof en;

@@ -1,0 +1,181 @@
+import type { CliMessages } from './en.ts';
+
+export const hiLatn: CliMessages = {
+  unknownReason: 'wajah pata nahi',
+  usage: {
+    noCommand: (p) => `"${p.name}" naam ka koi command nahi hai; yeh hain: ${p.known}.`,
+    oneScenario: (p) => `Ek baar mein ek hi scenario: ${p.given}.`,
+    whatToSimulate: (p) => `Kya simulate karna hai? ${p.usage}`,
+    recordsOneRun: '--history aur --trace ek hi run record karte hain: --runs hata dijiye.',
+    printsOnly: (p) => `--print-scenario se kuch chalta nahi hai: ${p.option} hata dijiye.`,
+    printsSystem:
+      '--print ek system print karta hai, kuch chalata nahi: system ka naam dijiye, aur --runs ya --from mat lagaiye.',
+    noClaims: (p) =>
+      `${p.path} mein jaanchne ke liye koi claim nahi hai; iski readings simulate --json se milengi.`,
+    unknownOption: (p) => `"${p.option}" naam ka koi option nahi hai.`,
+    wantsValue: (p) => `${p.option} ke saath value bhi dijiye.`,
+    wantsNoValue: (p) => `${p.option} koi value nahi leta.`,
+    oneOf: (p) => `${p.option} inmein se ek hota hai: ${p.allowed}; "${p.given}" nahi.`,
+    whole: (p) =>
+      `${p.option}: ${p.min} se ${p.max} tak ka whole number hota hai, "${p.given}" nahi.`,
+    until: (p) =>
+      `--until ek time hai, jaise 60s ya 500ms, zyada se zyada 86400s; "${p.given}" nahi.`,
+    setting: (p) => `--set ka roop path=value hai, "${p.given}" nahi.`,
+    rows: (p) => `--only mein rows ke naam aate hain: ${p.known}; "${p.given}" nahi.`,
+    cannotWrite: (p) => `${p.option} ${p.path} mein likh nahi paya (${p.reason}).`,
+    cannotRead: (p) => `${p.path} padha nahi ja saka (${p.reason}).`,
+    whatToCheck: (p) => `Kya check karna hai? ${p.usage}`,
+    oneFile: (p) => `Ek baar mein ek hi file: ${p.given}.`,
+    noFile: (p) => `"${p.path}" naam ki koi file nahi hai.`,
+    nothingCalled: (p) =>
+      `"${p.what}" naam ka na scenario hai, na file, na link; --list se built-in scenarios dekhiye.`,
+  },
+  commands: {
+    serve: 'Page ko isi computer par chalata hai, aur uska address batata hai.',
+    simulate: 'Scenario, save kiya hua run ya link chalata hai.',
+    check: 'Record ki hui histories ki consistency check karta hai.',
+    swarm: 'Random systems aur faults mein tooti hui guarantees dhoondhta hai.',
+    systems: 'Built-in systems ke daave naap kar dekhta hai.',
+    schema: 'Scenario files ka JSON Schema print karta hai.',
+  },
+  serve: {
+    at: (p) => `CAP Local yahan chal raha hai: ${p.address} (rokne ke liye Ctrl+C)`,
+    onlyHere:
+      'Yeh sirf isi computer par khulega. Isi network ke phones par kholne ke liye --host 0.0.0.0 jodiye.',
+    network: 'Isi network ke doosre devices par yeh address kholiye:',
+    firstShared:
+      'Links aur QR codes mein pehla address jaata hai. Agar doosra address dena ho, toh page usi address par kholiye.',
+    noNetwork:
+      'Koi network nahi mila, isliye abhi yeh kisi aur device par nahi khulega. Wi-Fi se judiye; phir links aur QR codes mein wahi address aayega.',
+    taken: (p) =>
+      `Port ${p.port} khaali nahi hai. --port se doosra chuniye, ya --port 0 se koi bhi khaali port.`,
+    forbidden: (p) =>
+      `Is computer par aapko port ${p.port} ki permission nahi hai. --port se 1024 ya usse upar ka chuniye.`,
+    cannotListen: (p) =>
+      `"${p.host}" par page nahi chal paya (${p.reason}). --host mein isi computer ka address dijiye.`,
+    noPage: (p) => `${p.folder} mein page nahi mila. Dobara install kijiye.`,
+    notOpened: 'Browser nahi khul paya. Address khud khol lijiye.',
+    stray: (p) => `"${p.given}" samajh nahi aaya; chalane ka tareeka --help mein hai.`,
+  },
+  warnings: {
+    line: (p) => `Dhyan dijiye: ${p.text}`,
+    more: (p) => `Aise aur fields: ${p.n}.`,
+    notSwitchable: (p) =>
+      `--mode ${p.mode} se kuch nahi badalta: koi service "switchable" nahi hai.`,
+    ownLevels: (p) =>
+      `--mode ${p.mode} services ki apni values nahi badalta: ${p.fields}. Inko sirf --set badalta hai.`,
+    seedNotPrinted: (p) =>
+      `Scenario file mein seed nahi hota. Isko --seed ${p.seed} ke saath chalaiye.`,
+    leftOut: (p) =>
+      `${p.end} s ke baad ke interventions nahi chale: ${p.n}. --until ${p.last}s se sab chalenge.`,
+  },
+  list: (p) =>
+    `${p.seconds} s, ${p.places} jagah, ${p.clients} ${p.clients === '1' ? 'client' : 'clients'}`,
+  check: {
+    notRead: (p) =>
+      p.all === '1'
+        ? p.what
+        : `Jo histories padhi nahi ja saki: ${p.all} mein se ${p.count}. Pehli: ${p.what}`,
+  },
+  swarm: {
+    result: (p) =>
+      `${p.seconds} s mein ${p.runs} baar chalaya: ${p.safety} baar safety tooti, ${p.liveness} baar liveness tooti (system sambhal nahi paya)`,
+    first: (p) => `Seed ${p.seed} mein ${p.promise} tootta hai: ${p.text}`,
+    otherProtocol: (p) => `${p.bug} ${p.protocol} ka bug hai: --protocol hata dijiye.`,
+    found: (p) => `seed ${p.seed} par mila, ${p.n} baar chalane par`,
+    never: (p) => `${p.n} baar chalaya, nahi mila`,
+    without: (p) =>
+      p.broken === 0
+        ? `iske bina ${p.n} baar chalaya, koi guarantee nahi tooti`
+        : `iske bina ${p.n} mein se ${p.broken} baar koi guarantee tooti`,
+    noLink: 'Yeh run link ke liye bahut bada hai.',
+  },
+  systems: {
+    holds: 'ok  ',
+    fails: 'NAHI',
+    range: (p) => `${p.least} se ${p.most}`,
+    onAverage: (p) => `average ${p.range}`,
+    claimed: (p) => `daava ${p.range}`,
+    measured: (p) =>
+      `naapa ${p.mean} (${p.least} se ${p.most}), ${p.runs} mein se ${p.within} baar range mein`,
+  },
+  findings: {
+    more: (p) => `${p.n} aur`,
+    reasons: 'wajah',
+    money: 'paisa',
+    conserved: 'hisaab sahi',
+    made: (p) => `hisaab GALAT: ${p.sum} hawa se ban gaye`,
+    gone: (p) => `hisaab GALAT: ${p.sum} gayab hain`,
+    onAccounts: (p) => `accounts mein pehle ${p.atFirst}, ab ${p.now}`,
+    onTheWay: (p) => `${p.sum} raaste mein`,
+    paidOut: (p) => `${p.sum} dukaanon ko gaye`,
+    saga: 'saga',
+    noIsolation: 'saga mein isolation nahi hota',
+    spentCredit: (p) =>
+      `${p.account} ne ${p.sum} us credit se kharch kiye jo baad mein cancel hua; ab balance ${p.balance}`,
+    invariants: 'invariants',
+    noBreach: 'koi nahi toota',
+    breached: (p) =>
+      `${p.name} toota (${p.by}), ${p.promised ? 'jabki guarantee thi' : 'guarantee nahi thi'}`,
+    leader: 'leader',
+    leaderIs: (p) => `${p.changes} baar badla; ${p.ms} ms koi leader nahi tha`,
+    differs: 'ab bhi alag',
+    differences: {
+      retries:
+        'retry kiya gaya write yahan ek hi baar apply hota hai; asli system mein dobara apply hota hai',
+    },
+    skipped: (p) =>
+      `Client ek time par ek hi jawab ka wait karta hai, isliye ${p.n} request nahi gayi: ${p.requests}. Inhein baad mein bhejiye, ya doosre clients se.`,
+    request: (p) => `${p.at} s par ${p.client} ka ${p.request} (${p.key})`,
+    full: (p) => `Size limit aa gayi: ${p.keys}.`,
+    fullKey: (p) =>
+      `${p.key} mein ${p.limit} entries tak hi aati hain, ${p.failed} aur writes fail hue`,
+    inRuns: (p) => `Aisa ${p.runs} baar hua, pehli baar seed ${p.seed} par: ${p.text}`,
+    shareIgnored: (p) => `${p.path}: "join" jab tak "merge" na ho, "share" se koi rok nahi lagti.`,
+  },
+  report: {
+    run: 'run',
+    runIs: (p) => `${p.scenario}, ${p.mode}, seed ${p.seed}`,
+    defaults: 'defaults',
+    asShipped: 'etcd, Cassandra aur Dynamo ke asli defaults',
+    asShippedExcept: (p) =>
+      `etcd, Cassandra aur Dynamo ke asli defaults; scenario ki apni values: ${p.own}`,
+    time: 'time',
+    timeIs: (p) => `${p.seconds} s ka simulation ${p.wall} ms mein`,
+    events: 'events',
+    eventsAre: (p) => `${p.count}, trace ${p.hash}`,
+    operations: 'operations',
+    operationsAre: (p) =>
+      `${p.all}: ok ${p.ok}, declined ${p.declined}, failed ${p.failed}, unknown ${p.unknown}`,
+    answered: 'availability',
+    nothingAsked: 'koi request nahi aayi',
+    story: 'consistency',
+    verdicts: {
+      none: 'jaanchne ke liye koi operation nahi hua',
+      noRegisters: 'linearizability ki jaanch nahi hui: koi operation register par nahi tha',
+      ok: 'linearizable (jaise ek hi copy ho)',
+      okInPart: (p) => `sirf registers par linearizable (operations: ${p.n})`,
+      violated: (p) =>
+        `linearizable nahi: ${p.count} ${p.count === '1' ? 'violation' : 'violations'}`,
+      unknown: 'faisla nahi hua',
+    },
+    unchecked: 'jaanch nahi hui',
+    uncheckedAre: (p) =>
+      `CRDT ya payments par ${p.n} ${p.n === '1' ? 'operation' : 'operations'}; yeh keys register nahi hain (${p.keys})`,
+    stale: 'stale reads',
+    staleAre: (p) => `${p.reads}; lost writes: ${p.lost}`,
+    agree: 'convergence',
+    agreeAfter: (p) => `repair ke ${p.millis} ms baad replicas converge hue`,
+    agreeSince: (p) => `${p.seconds} s tak ke sab writes par replicas mel khaate hain`,
+    agreeNot: 'network theek tha, phir bhi replicas aakhir tak alag rahe',
+    agreeNotYet: 'faisla nahi hua: run kisi fault ke dauraan, ya uske turant baad khatam ho gaya',
+    read: 'read latency',
+    write: 'write latency',
+    latency: (p) => `p50 ${p.median}, p99 ${p.p99}`,
+    messages: 'messages',
+    messagesAre: (p) => `${p.sent} bheje, ${p.delivered} pahunche, ${p.lost} kho gaye`,
+    link: 'link',
+    noLink: 'link ke liye bahut bada',
+    runs: (p) => `${p.scenario}, ${p.mode}: ${p.runs} baar chalaya`,
+  },
+};

@@ -1,0 +1,30 @@
+/** The command line's catalogues. All languages are imported eagerly; the page never loads them. */
+import type { Language } from '../load.ts';
+import { en as mistakes } from '../bugs/en.ts';
+import type { BugMessages } from '../bugs/en.ts';
+import { hiLatn as mistakesHiLatn } from '../bugs/hi-latn.ts';
+import { hi as mistakesHi } from '../bugs/hi.ts';
+import { en as problems } from '../problems/en.ts';
+import type { ProblemMessages } from '../problems/en.ts';
+import { hiLatn as problemsHiLatn } from '../problems/hi-latn.ts';
+import { hi as problemsHi } from '../problems/hi.ts';
+import { en } from './en.ts';
+import type { CliMessages } from './en.ts';
+import { hiLatn } from './hi-latn.ts';
+import { hi } from './hi.ts';
+
+/** The command line's own messages, plus the catalogues that it shares with the page. */
+export type CliWords = CliMessages & {
+  readonly problems: ProblemMessages;
+  readonly mistakes: Pick<BugMessages, 'list' | 'promises'>;
+};
+
+export const CLI_WORDS: Readonly<Record<Language, CliWords>> = {
+  en: { ...en, problems, mistakes },
+  'hi-Latn': {
+    ...hiLatn,
+    problems: problemsHiLatn,
+    mistakes: mistakesHiLatn,
+  },
+  hi: { ...hi, problems: problemsHi, mistakes: mistakesHi },
+};

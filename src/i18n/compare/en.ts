@@ -1,0 +1,58 @@
+/** Messages for comparing several runs side by side. */
+import { list } from '../format.ts';
+import { en as rows } from '../dashboard/en.ts';
+import { valueNouns, money } from '../datatypes/en.ts';
+import type { ValueKind } from '../datatypes/record.ts';
+import type { ValueNounsEn } from '../datatypes/en.ts';
+
+/** The respects in which the compared runs differ. */
+export interface ComparedDifferences {
+  readonly systems: boolean;
+  readonly hands: boolean;
+  readonly seeds: boolean;
+}
+
+function differOf({ systems, hands, seeds }: ComparedDifferences): string {
+  const what = [systems && 'the systems', hands && 'the interventions', seeds && 'the seeds'];
+  const those = what.filter((one) => one !== false);
+  return those.length === 0 ? 'So far all are alike.' : `Only ${list(those, 'and')} differ.`;
+}
+
+const written = (it: ValueNounsEn) => ({
+  title: 'Side by side',
+  means: (p: ComparedDifferences) =>
+    `Cut or ${it.tryIt.toLowerCase()} once: it happens in each. ${differOf(p)}`,
+  close: 'Back to one',
+  add: 'One more system',
+  system: (p: { n: number; of: number }) => `System ${p.n} of ${p.of}`,
+  rule: (p: { n: number }) => `Mode of system ${p.n}`,
+  remove: (p: { n: number; rule: string; numbers: string }) =>
+    `Remove system ${p.n}: ${p.rule}, ${p.numbers}`,
+  /** Shown beside the mode of a system that uses the upstream defaults. */
+  asShipped: 'as shipped',
+  numbers: 'Settings',
+  numbersOf: (p: { n: number; numbers: string }) => `Settings, system ${p.n}: ${p.numbers}`,
+  ownHands: 'as it went',
+  otherHands: 'other interventions',
+  /** `systems` holds the numbers of the compared systems in which the client is still waiting. */
+  busy: (p: { who: string; systems: readonly string[] }) =>
+    `One ${it === money ? 'payment' : 'request'} at a time: ${p.who} still waits in system ${list(p.systems, 'and')}.`,
+  /** Row labels, shared with the dashboard. */
+  rows,
+  /** Labels for the systems with the best results. */
+  headline: {
+    available: (p: { sides: number }): string =>
+      p.sides === 0 ? 'Available' : `Available on ${p.sides === 2 ? 'both' : 'all'} sides`,
+    fastest: 'Fastest',
+    none: 'none',
+  },
+  /** Label for the row that covers all clients since the partition ended. */
+  afterwards: 'Afterwards',
+  hands: 'Each press acts on all',
+  ends: 'Results',
+  broke: 'This system broke the engine and cannot be shown. Choose another mode.',
+});
+
+export type CompareMessages = ReturnType<typeof written>;
+export const about = (name: ValueKind): CompareMessages => written(valueNouns[name]);
+export const en = about('rupees');

@@ -1,0 +1,43 @@
+import { list } from '../format.ts';
+import { hiLatn as rows } from '../dashboard/hi-latn.ts';
+import type { ComparedDifferences, CompareMessages } from './en.ts';
+import { valueNouns } from '../datatypes/hi-latn.ts';
+import type { ValueKind } from '../datatypes/record.ts';
+import type { ValueNounsHi } from '../datatypes/hi.ts';
+
+function differOf({ systems, hands: interventions, seeds }: ComparedDifferences): string {
+  const what = [systems && 'system', interventions && 'interventions', seeds && 'seed'];
+  const those = what.filter((one) => one !== false);
+  return those.length === 0 ? 'Abhi sab ek jaise hain.' : `Farq sirf yeh hai: ${those.join(', ')}.`;
+}
+
+const written = (it: ValueNounsHi): CompareMessages => ({
+  title: 'Saath-saath',
+  means: (p) => `Ek baar cable kaatiye ya ${it.act} kijiye: sab mein wahi hota hai. ${differOf(p)}`,
+  close: 'Ek hi dikhaiye',
+  add: 'Ek aur system',
+  system: (p) => `System ${p.n}, kul ${p.of}`,
+  rule: (p) => `System ${p.n} ka mode`,
+  remove: (p) => `System ${p.n} hataiye: ${p.rule}, ${p.numbers}`,
+  asShipped: 'asli numbers',
+  numbers: 'Settings',
+  numbersOf: (p) => `Settings, system ${p.n}: ${p.numbers}`,
+  ownHands: 'jaisa hua',
+  otherHands: 'alag interventions',
+  busy: (p) =>
+    `Ek baar mein ek ${it.one}: system ${list(p.systems, 'aur')} mein ${p.who} ko abhi jawab nahi mila.`,
+  rows,
+  headline: {
+    available: (p) =>
+      p.sides === 0 ? 'Available' : `${p.sides === 2 ? 'Dono' : 'Har'} taraf available`,
+    fastest: 'Sabse tez',
+    none: 'koi nahi',
+  },
+  afterwards: 'Uske baad',
+  hands: 'Ek tap, sab mein',
+  ends: 'Nateeja kya raha',
+  broke: 'Is system se engine ruk gaya, isko dikhaya nahi ja sakta. Doosra mode chuniye.',
+});
+
+export const about = (name: ValueKind): CompareMessages => written(valueNouns[name]);
+export const hiLatn = about('rupees');

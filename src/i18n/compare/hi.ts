@@ -1,0 +1,43 @@
+import { list } from '../format.ts';
+import { hi as rows } from '../dashboard/hi.ts';
+import type { ComparedDifferences, CompareMessages } from './en.ts';
+import { valueNouns } from '../datatypes/hi.ts';
+import type { ValueKind } from '../datatypes/record.ts';
+import type { ValueNounsHi } from '../datatypes/hi.ts';
+
+function differOf({ systems, hands: interventions, seeds }: ComparedDifferences): string {
+  const what = [systems && 'सिस्टम', interventions && 'interventions', seeds && 'seed'];
+  const those = what.filter((one) => one !== false);
+  return those.length === 0 ? 'अभी सब एक जैसे हैं।' : `फ़र्क़ सिर्फ़ यह है: ${those.join(', ')}।`;
+}
+
+const written = (it: ValueNounsHi): CompareMessages => ({
+  title: 'साथ-साथ',
+  means: (p) => `एक बार केबल काटिए या ${it.act} कीजिए: सब में वही होता है। ${differOf(p)}`,
+  close: 'एक ही दिखाइए',
+  add: 'एक और सिस्टम',
+  system: (p) => `सिस्टम ${p.n}, कुल ${p.of}`,
+  rule: (p) => `सिस्टम ${p.n} का mode`,
+  remove: (p) => `सिस्टम ${p.n} हटाइए: ${p.rule}, ${p.numbers}`,
+  asShipped: 'असली नंबर',
+  numbers: 'सेटिंग',
+  numbersOf: (p) => `सेटिंग, सिस्टम ${p.n}: ${p.numbers}`,
+  ownHands: 'जैसा हुआ',
+  otherHands: 'अलग interventions',
+  busy: (p) =>
+    `एक बार में एक ${it.one}: सिस्टम ${list(p.systems, 'और')} में ${p.who} को अभी जवाब नहीं मिला।`,
+  rows,
+  headline: {
+    available: (p) =>
+      p.sides === 0 ? 'Available रहा' : `${p.sides === 2 ? 'दोनों' : 'हर'} तरफ़ available`,
+    fastest: 'सबसे तेज़',
+    none: 'कोई नहीं',
+  },
+  afterwards: 'उसके बाद',
+  hands: 'एक टैप, सब में',
+  ends: 'नतीजा क्या रहा',
+  broke: 'इस सिस्टम से इंजन रुक गया, इसे दिखाया नहीं जा सकता। दूसरा mode चुनिए।',
+});
+
+export const about = (name: ValueKind): CompareMessages => written(valueNouns[name]);
+export const hi = about('rupees');

@@ -1,0 +1,76 @@
+/** Messages for the dashboard, also used by the side-by-side comparison. */
+import { plural } from '../grammar/en.ts';
+import { count } from '../format.ts';
+
+export const en = {
+  label: 'Live metrics',
+  availability: {
+    term: 'Availability',
+    gloss: 'requests answered',
+    glossSinceCut: 'answered since the cut',
+    glossInPartition: 'answered in this partition',
+    glossSinceRepair: 'answered since repair',
+    grades: { good: 'available', partial: 'degraded', bad: 'unavailable' },
+    now: (p: { grade: string }) => `${p.grade} now`,
+    all: 'All clients',
+    noRequests: 'no requests yet',
+    noNewRequests: 'no new requests',
+    inPartition: 'in the partition',
+    everySide: (p: { sides: number }) => `on ${p.sides === 2 ? 'both' : 'all'} sides`,
+    chart: 'Chart: share of requests answered each second, a line for each side',
+  },
+  consistency: {
+    term: 'Consistency',
+    gloss: 'as if one copy',
+    mergingGloss: 'data that merges',
+    linearizable: 'Linearizable',
+    notLinearizable: 'Not linearizable',
+    notChecked: 'Not checked',
+    unchecked: 'The order of these answers is not checked; the ledger is.',
+    undecided: 'Not decided',
+    noAnswers: 'No answers yet',
+    converged: 'Converged',
+    oversold: 'Oversold',
+    diverged: (p: { n: number }) =>
+      p.n === 0 ? 'Diverged' : `${plural(p.n, 'replica', 'replicas')} behind`,
+    violations: (p: { n: number }) => plural(p.n, 'violation', 'violations'),
+    staleReads: (p: { n: number }) => plural(p.n, 'stale read', 'stale reads'),
+    lostWrites: (p: { n: number }) => plural(p.n, 'lost write', 'lost writes'),
+    /** The metrics' names without a count. */
+    names: { violations: 'violations', staleReads: 'stale reads', lostWrites: 'lost writes' },
+    explained: (p: { answers: number }) =>
+      p.answers === 1
+        ? 'The one answer is consistent.'
+        : `One order explains all ${count(p.answers)} answers.`,
+    idle: 'Switch traffic on, or use a phone.',
+    merging: 'Replicas may differ for a while; their changes merge.',
+    perSecond: 'violations/s',
+    behind: 'replicas behind',
+    behindAnywhere: 'replicas behind, any data',
+    chart: 'Chart: violations each second',
+    mergingChart: 'Chart: replicas that lack the newest version',
+  },
+  latency: {
+    term: 'Latency',
+    gloss: 'of writes',
+    p50: 'p50',
+    p99: 'p99',
+    noRecentWrites: 'of earlier writes; none now',
+    noWrites: 'no writes yet',
+    chart: 'Chart: p50 latency of writes each second',
+  },
+  partition: 'partition',
+  showOperations: 'Show these operations.',
+  compare: (p: { mode?: string }) => `${p.mode ?? 'Other mode'}, dashed`,
+  table: {
+    open: 'Table',
+    title: 'The charts as a table',
+    means: 'Each row is one second of the run, the newest first.',
+    empty: 'No request has ended yet.',
+    time: 'From',
+    seek: 'Go to the end of this second',
+    earlier: 'Show earlier seconds',
+  },
+};
+
+export type DashboardMessages = typeof en;

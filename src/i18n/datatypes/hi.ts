@@ -1,0 +1,105 @@
+/** Hindi nouns for each kind of stored value. All nouns for changes are masculine, so one sentence form fits all. */
+import { count, rupees } from '../format.ts';
+import type { ByChange, ValueNouns, ValueKind } from './record.ts';
+
+/** Used for both Hindi and Hinglish. */
+export interface ValueNounsHi extends ValueNouns {
+  /** Names a change, e.g. "₹400 का पेमेंट" or "4 मिनट का अनाउंसमेंट". `tried` names a failed attempt. */
+  readonly deed: Says;
+  readonly tried: Says;
+  readonly nouns: ByChange<string> & { readonly check: string };
+  /** An amount in the oblique case, for use before का: "2 सीटों". */
+  readonly before: (n: number) => string;
+  /** A change and its author, for use before का, के or को: "आशा के ₹400 के पेमेंट". */
+  readonly whose: (p: { readonly who: string; readonly amount: number }) => string;
+  /** The value after a change, e.g. "₹200 बचे" or "अब 4 मिनट". */
+  readonly left: (n: number) => string;
+  readonly began: (n: number) => string;
+  /** Noun for what a read returns, e.g. "बैलेंस" or "बोर्ड". The next field names the read itself. */
+  readonly state: string;
+  readonly looked: string;
+  /** The phone's text for a successful change. */
+  readonly done: string;
+  /** Collective noun for the background clients, for use before का and को. */
+  readonly people: string;
+  /** Names lost writes. */
+  readonly lost: (n: number, amount: number) => string;
+  /** The action's noun, for use before कीजिए and करके. */
+  readonly act: string;
+}
+type Says = (f: keyof ByChange<unknown>, n: number) => string;
+
+export const money: ValueNounsHi = {
+  sum: rupees,
+  one: 'पेमेंट',
+  many: 'पेमेंट',
+  record: 'वॉलेट',
+  deed: (f, n) =>
+    f === 'write' ? `${rupees(n)} लिखे` : `${rupees(n)} का ${f === 'pay' ? 'पेमेंट' : 'डिपॉज़िट'}`,
+  tried: (_, n) => `${rupees(n)} देने की कोशिश`,
+  nouns: { pay: 'पेमेंट', add: 'डिपॉज़िट', write: 'बदलाव', check: 'सवाल' },
+  before: rupees,
+  whose: ({ who, amount }) => `${who} के ${rupees(amount)} के पेमेंट`,
+  left: (n) => `${rupees(n)} बचे`,
+  began: (n) => `वॉलेट में ${rupees(n)} थे।`,
+  state: 'बैलेंस',
+  looked: 'बैलेंस देखा',
+  done: 'पेमेंट हुआ',
+  people: 'ग्राहकों',
+  lost: (_, amount) => `कन्फ़र्म हो चुके ${rupees(amount)} खो दिए`,
+  act: 'पेमेंट',
+};
+
+function other(
+  sum: ValueNouns['sum'],
+  [one, record, state]: readonly [string, string, string],
+  before = sum,
+): ValueNounsHi {
+  const deed = (_: unknown, n: number) =>
+    one === 'लाइक' && n === 1 ? one : `${before(n)} का ${one}`;
+  return {
+    sum,
+    one,
+    many: one,
+    record,
+    deed,
+    tried: (f, n) => `${deed(f, n)} करने की कोशिश`,
+    nouns: { pay: one, add: one, write: one, check: 'read' },
+    before,
+    whose: ({ who }) => `${who} के ${one}`,
+    left: (n) => `अब ${sum(n)}`,
+    began: (n) => `शुरू में: ${sum(n)}।`,
+    state,
+    looked: 'देखा',
+    done: 'हो गया',
+    people: 'लोगों',
+    lost: (n) => `कन्फ़र्म हो चुके ${count(n)} ${one} खो दिए`,
+    act: one,
+  };
+}
+
+const announced = (sum: ValueNouns['sum']): ValueNounsHi => other(sum, ['अनाउंसमेंट', 'बोर्ड', 'बोर्ड']);
+
+export const valueNouns: Readonly<Record<ValueKind, ValueNounsHi>> = {
+  rupees: money,
+  minutes: announced((n) => `${count(n)} मिनट`),
+  platform: announced((n) => (n === 0 ? 'प्लेटफ़ॉर्म तय नहीं' : `प्लेटफ़ॉर्म ${count(n)}`)),
+  board: announced(count),
+  likes: other((n) => `${count(n)} लाइक`, ['लाइक', 'काउंटर', 'काउंट']),
+  seats: other(
+    (n) => `${count(n)} ${n === 1 ? 'सीट' : 'सीटें'}`,
+    ['टिकट', 'स्टॉक', 'स्टॉक'],
+    (n) => `${count(n)} ${n === 1 ? 'सीट' : 'सीटों'}`,
+  ),
+  count: other(count, ['write', 'काउंटर', 'काउंट']),
+  list: other(
+    (n) => `${count(n)} ${n === 1 ? 'चीज़' : 'चीज़ें'}`,
+    ['write', 'लिस्ट', 'हाल'],
+    (n) => `${count(n)} ${n === 1 ? 'चीज़' : 'चीज़ों'}`,
+  ),
+  text: other(
+    (n) => `${count(n)} अक्षर`,
+    ['write', 'पेज', 'हाल'],
+    (n) => `${count(n)} ${n === 1 ? 'अक्षर' : 'अक्षरों'}`,
+  ),
+};

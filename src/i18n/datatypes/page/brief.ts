@@ -1,0 +1,36 @@
+/** Abbreviates a list or text value to fit its label on the map. */
+import type { Messages } from '../../en.ts';
+
+/** Maximum number of characters in a value label. */
+const FITS = 14;
+
+/** Shortens a long text to its last words, and a long list to its last item and a count of the rest. */
+export const briefly =
+  (differ: string): Messages['map']['brief'] =>
+  ({ as, items }) => {
+    const text = items.join(as === 'lines' ? ' ' : ', ').trim();
+    if (text.length <= FITS) return text;
+    if (as === 'versions') return differ;
+    if (as === 'list') {
+      const more = items.length > 1 ? ` +${items.length - 1}` : '';
+      return `${beginning(items.at(-1)!, FITS)}${more}`;
+    }
+    const said = text.split(/(?<=[.!?।])\s+/u);
+    // Show the first word of the last two sentences, which hints at who wrote them.
+    if (said.length > 1) return said.slice(-2).map(firstWord).join(' ');
+    const parts = text.split(/\s+/u);
+    while (parts.length > 1 && parts.join(' ').length > FITS) parts.shift();
+    return `…${beginning(parts.join(' '), FITS)}`;
+  };
+
+const firstWord = (sentence: string): string => `${beginning(sentence.split(/\s/u)[0]!, 8, '')}…`;
+
+/** Matches a trailing lone surrogate or zero-width joiner left by truncation. */
+const TORN = /[\p{Cs}\u200d]+$/u;
+
+/** Truncates text without separating a letter from its combining marks. */
+function beginning(text: string, most: number, end = '…'): string {
+  if (text.length <= most + 1) return text;
+  const rest = /^\p{M}*/u.exec(text.slice(most))![0];
+  return `${(text.slice(0, most) + rest).replace(TORN, '').trimEnd()}${end}`;
+}

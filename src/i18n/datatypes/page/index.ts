@@ -1,0 +1,24 @@
+/** The page's catalogue about what is no money. */
+import type { Messages } from '../../en.ts';
+import type { Language } from '../../language.ts';
+import type { ValueKind } from '../record.ts';
+import { withOverrides } from './partly.ts';
+import { termsOf } from './terms.ts';
+import type { TermTemplates } from './terms.ts';
+
+/** `darkens` is true if replicas stop answering once their data is too stale. Rejects if the messages fail to load. */
+export async function wordsAbout(
+  words: Messages,
+  language: Language,
+  name: ValueKind,
+  darkens = false,
+  templates: TermTemplates = {},
+): Promise<Messages> {
+  const { about, darkening } = await (language === 'en'
+    ? import('./en.ts')
+    : language === 'hi'
+      ? import('./hi.ts')
+      : import('./hi-latn.ts'));
+  const all = withOverrides(words, about(name, termsOf(templates)));
+  return darkens ? withOverrides(all, darkening) : all;
+}

@@ -1,0 +1,23 @@
+/**
+ * Vocabulary for each kind of stored value, money included, so that each sentence is written once per language for
+ * all data types.
+ */
+
+/** The kind of value that a key stores: what its number counts, or its data type. */
+export type ValueKind =
+  'rupees' | 'minutes' | 'platform' | 'likes' | 'seats' | 'count' | 'board' | 'list' | 'text';
+
+/** One value for each kind of change that a client can request. */
+export type ByChange<T> = Readonly<Record<'pay' | 'add' | 'write', T>>;
+
+export interface ValueNouns {
+  /** Formats an amount, e.g. "₹400" or "4 minutes". */
+  readonly sum: (n: number) => string;
+  /** Singular and plural noun for a change, e.g. "payment". */
+  readonly one: string;
+  readonly many: string;
+  /** Noun for the record that holds the value, e.g. "wallet" or "board". */
+  readonly record: string;
+}
+
+export const upperFirst = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);

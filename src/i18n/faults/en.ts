@@ -1,0 +1,357 @@
+/** Messages for the faults panel ("Break more"). */
+import { count, list } from '../format.ts';
+import { amount, share, signed } from './amounts.ts';
+import type { LinkState, HostPairNames, HostPairSummary } from './shapes.ts';
+
+/** Lists up to three cables by name; more are only counted. */
+const cablesOf = (cables: readonly string[]): string =>
+  cables.length > 3 ? `${count(cables.length)} cables` : list(cables, 'and');
+
+/** Describes the affected directions, to follow "Messages …". */
+function directionsText(directions: HostPairSummary): string {
+  switch (directions.kind) {
+    case 'one':
+      return `from ${directions.from} to ${directions.to}`;
+    case 'both':
+      return `between ${directions.from} and ${directions.to}`;
+    case 'from':
+      return `from ${directions.from}`;
+    case 'to':
+      return `to ${directions.to}`;
+    case 'many':
+      return `in ${count(directions.count)} directions`;
+  }
+}
+
+export const en = {
+  title: 'Break more',
+  means: 'The run goes on while you inject faults. Undo = as if it never happened.',
+  parts: {
+    copy: 'A replica',
+    cable: 'A cable',
+    pair: 'Reachability',
+    weather: 'Storm',
+    phone: 'A phone',
+    message: 'A message',
+  },
+  set: 'Set',
+  partsLabel: 'What to break',
+  copy: {
+    which: 'Which replica',
+    machine: 'The machine',
+    crash: 'Crash',
+    restart: 'Restart',
+    crashMeans: 'A crash loses all that is not on disk; a restart recovers from the disk.',
+    pause: 'Pause',
+    resume: 'Resume',
+    pauseMeans:
+      'A pause, like a long garbage collection, freezes the process and keeps its memory. Incoming messages queue up.',
+    clock: 'Clock skew',
+    clockMeans: 'How far its clock is off. Timestamps follow this clock; timeouts do not.',
+    clockRight: 'none',
+    clockBy: 'Other, in ms',
+    disk: 'Disk latency',
+    diskMeans:
+      'Added to every fsync. A write that must be durable is acknowledged only after its fsync.',
+    diskUsual: 'normal',
+    diskBy: 'Other, in ms',
+    look: 'Look inside',
+  },
+  cable: {
+    named: 'Partition the network: cut off …',
+    which: 'Which cable',
+    cut: 'Cut',
+    repair: 'Repair',
+    cutMeans: 'Messages in flight on a cable are lost when it is cut.',
+    loss: 'Packet loss',
+    lossMeans:
+      'The share of messages that the cable drops. Senders retransmit after a timeout, as in TCP.',
+    /** Explains packet loss when messages are datagrams. */
+    goneMeans: 'The share of messages that the cable drops. The sender is not told, as in UDP.',
+    lossBy: 'Other, in %',
+    lossUsual: 'normal',
+    extra: 'Added latency, each way',
+    extraBy: 'Other, in ms',
+    extraUsual: 'none',
+    table: 'All cables',
+    name: 'Cable',
+    state: 'State',
+    delay: 'Latency',
+    whole: 'up',
+    isCut: 'cut',
+    inStorm: 'in a storm',
+    lossShort: 'Loss',
+    deed: 'Action',
+    choose: (p: { cable: string }) => `${p.cable}: packet loss and latency`,
+  },
+  pair: {
+    means:
+      'Rows send, columns receive. A press blocks or opens that one direction: an asymmetric partition.',
+    grid: 'Who can reach whom',
+    corner: 'from ↓ to →',
+    press: 'A press',
+    blocks: 'blocks',
+    blocksMeans: 'Messages in that direction are dropped on arrival.',
+    holds: 'holds back',
+    holdsMeans: 'Messages in that direction wait, and are delivered when you release them.',
+    says: (p: { place: string }) => `All that ${p.place} sends`,
+    heard: (p: { place: string }) => `All that ${p.place} receives`,
+    cell: (p: { from: string; to: string; shown: LinkState }) => {
+      const { from, to } = p;
+      switch (p.shown) {
+        case 'hears':
+          return `${from} to ${to}: reachable`;
+        case 'blocked':
+          return `${from} to ${to}: blocked`;
+        case 'held':
+          return `${from} to ${to}: held back`;
+        case 'both':
+          return `${from} to ${to}: blocked, and held back`;
+        case 'cut':
+          return `${from} to ${to}: no route`;
+        case 'still':
+          return `${from} to ${to}: one of them is down or paused`;
+      }
+    },
+    legend: {
+      hears: 'reachable',
+      blocked: 'blocked',
+      held: 'held back',
+      both: 'blocked and held',
+      cut: 'no route',
+      still: 'down or paused',
+    },
+    two: 'Between two places',
+    from: 'From',
+    to: 'To',
+    block: { one: 'Block one way', both: 'Block both ways', end: 'Open both ways' },
+    hold: { one: 'Hold back one way', both: 'Hold back both ways', end: 'Release both ways' },
+    release: 'Release',
+  },
+  weather: {
+    means:
+      'In a storm a cable has three times the latency and 5 % more packet loss, and it drops out now and then. If the scenario sets its bandwidth, 60 % of that is left.',
+    lasts: 'Duration',
+    take: 'Drag it over the map',
+    over: (p: { cables: readonly string[] }) =>
+      p.cables.length === 0 ? 'No cable lies under it' : `Over ${cablesOf(p.cables)}`,
+    tool: 'Storm',
+    toolHelp: 'Arrow keys move the storm, Enter starts it, Escape cancels.',
+    here: 'Start it here',
+    leave: 'No storm',
+    nowOver: (p: { cable: string; left: number }) => `${p.cable}: ${amount(p.left)} left`,
+    none: 'No storm now.',
+    now: 'Now',
+  },
+  phone: {
+    which: 'Whose phone',
+    means:
+      'A roaming client: the phone moves to another place and uses the replica there. You can also drag its pin on the map.',
+    usesWhich: 'It is at',
+    moveTo: (p: { place: string }) => `Go to ${p.place}`,
+    menu: (p: { who: string }) => `Where ${p.who} could go`,
+    sticky:
+      'A sticky session, on one replica, keeps what you saw in sight (monotonic reads). After a move you may read an older value.',
+  },
+  message: {
+    means:
+      'These messages are in flight now. Pause the run first; you can also press them on the map.',
+    pause: 'Pause',
+    list: 'In flight now',
+    none: 'No message is in flight now.',
+    rest: (p: { messages: number }) =>
+      p.messages === 1
+        ? 'One more in the background'
+        : `${count(p.messages)} more in the background`,
+    /** Shown when a tap hits several messages. */
+    which: 'Which message?',
+    drop: 'Drop it',
+    double: 'Duplicate it',
+    hold: 'Hold it back',
+    holdFor: (p: { lasts: number }) => `Hold it for ${amount(p.lasts)}`,
+    release: 'Release it',
+    held: (p: { what: string }) => `Held back: ${p.what}`,
+    /** Names of messages between a client and the replica it is connected to. */
+    own: {
+      request: (p: { who: string }) => `${p.who}’s request`,
+      answer: (p: { who: string }) => `the answer to ${p.who}`,
+    },
+    relayed: {
+      request: (p: HostPairNames & { who: string }) =>
+        `${p.who}’s request, forwarded from ${p.from} to ${p.to}`,
+      answer: (p: HostPairNames & { who: string }) =>
+        `the answer for ${p.who}, from ${p.from} to ${p.to}`,
+    },
+    between: {
+      request: (p: HostPairNames) => `a request from ${p.from} to ${p.to}`,
+      copy: (p: HostPairNames) => `a replication message from ${p.from} to ${p.to}`,
+      vote: (p: HostPairNames) => `an election message between ${p.from} and ${p.to}`,
+      answer: (p: HostPairNames) => `a reply from ${p.from} to ${p.to}`,
+      beat: (p: HostPairNames) => `a heartbeat from ${p.from} to ${p.to}`,
+      repair: (p: HostPairNames) => `a repair message from ${p.from} to ${p.to}`,
+    },
+    serving: (p: { what: string; who: string }) => `${p.what}, for ${p.who}`,
+    notHere: (p: { what: string }) => `Not in this system: ${p.what}`,
+    /** Shown when, after a mode change, a replayed intervention matches no message. */
+    inVain: (p: { what: string }) =>
+      `No effect in this mode: there is no such message here, or it arrived before your intervention. It was ${p.what}.`,
+  },
+  now: {
+    title: 'Active faults',
+    nothing:
+      'None but those shown on the cables: every replica is running, and no direction is blocked.',
+    end: (p: { what: string; how: string }) => `${p.what}: ${p.how}`,
+    crashed: (p: { place: string }) => `${p.place} is down`,
+    paused: (p: { place: string; waiting: number }) =>
+      p.waiting === 0
+        ? `${p.place} is paused`
+        : `${p.place} is paused · ${count(p.waiting)} queued`,
+    clock: (p: { place: string; by: number }) => `${p.place}: clock skew ${signed(p.by)}`,
+    disk: (p: { place: string; by: number }) => `${p.place}’s disk +${amount(p.by)}`,
+    loss: (p: { cable: string; share: number }) => `${p.cable}: ${share(p.share)} packet loss`,
+    extra: (p: { cable: string; by: number }) => `${p.cable} +${amount(p.by)}`,
+    cut: (p: { cable: string }) => `${p.cable} is cut`,
+    storm: (p: { cable: string; left: number }) =>
+      `${p.cable} is in a storm · ${amount(p.left)} left`,
+    blocked: (p: { ways: HostPairSummary }) => `Blocked: messages ${directionsText(p.ways)}`,
+    held: (p: { ways: HostPairSummary }) => `Held back: messages ${directionsText(p.ways)}`,
+    moved: (p: { who: string; place: string }) => `${p.who} is away from home, at ${p.place}`,
+    back: 'Back home',
+    right: 'Reset',
+    asUsual: 'Reset',
+    open: 'Unblock',
+  },
+  mute: {
+    dumb: 'receives, cannot send',
+    deaf: 'sends, cannot receive',
+    alone: 'cannot send or receive',
+    someDeaf: (p: { count: number; of: number }) => `cannot reach ${p.count} of ${p.of}`,
+  },
+  tag: {
+    clock: (p: { by: number }) => signed(p.by),
+    disk: (p: { by: number }) => `+${amount(p.by)}`,
+    loss: (p: { share: number }) => `${share(p.share)} loss`,
+    extra: (p: { by: number }) => `+${amount(p.by)}`,
+    storm: 'storm',
+  },
+  more: (p: { thing: string }) => `More for ${p.thing}`,
+  menu: (p: { thing: string }) => `What to do to ${p.thing}`,
+  deeds: {
+    clockAhead: (p: { by: number }) => `Clock skew +${amount(p.by)}`,
+    clockRight: 'Reset the clock',
+    diskSlow: (p: { by: number }) => `Disk +${amount(p.by)}`,
+    diskUsual: 'Reset the disk',
+    dumb: 'Block outgoing',
+    heard: 'Unblock outgoing',
+    deaf: 'Block incoming',
+    hearing: 'Unblock incoming',
+    lose: (p: { share: number }) => `Packet loss ${share(p.share)}`,
+    loseNothing: 'Reset packet loss',
+    slow: (p: { by: number }) => `Latency +${amount(p.by)}`,
+    quick: 'Reset latency',
+    storm: (p: { lasts: number }) => `Storm for ${amount(p.lasts)}`,
+  },
+  /** Messages for switching mode mid-run. */
+  switchNow: {
+    lead: 'The run goes on in another mode. Each replica starts from the data it has; the switch carries no data across a partition.',
+    to: (p: { rule: string }) => `From now on: ${p.rule}`,
+    other:
+      'Choosing a mode on the page is different: it replays the same requests and cuts from the start.',
+  },
+  done: {
+    crash: (p: { place: string }) => `${p.place} crashed: what was not on its disk is gone.`,
+    restart: (p: { place: string }) => `${p.place} restarted and recovered from its disk.`,
+    pause: (p: { place: string }) =>
+      `${p.place} is paused: it handles no messages, and keeps its memory.`,
+    resume: (p: { place: string }) => `${p.place} resumed. Its queued messages arrive now.`,
+    skew: (p: { place: string; offset: number }) =>
+      p.offset === 0
+        ? `${p.place}’s clock is right again.`
+        : `${p.place}’s clock is ${amount(Math.abs(p.offset))} ${p.offset > 0 ? 'ahead' : 'behind'} now.`,
+    disk: (p: { place: string; by: number }) =>
+      p.by === 0
+        ? `${p.place}’s disk latency is back to normal.`
+        : `Every fsync at ${p.place} takes ${amount(p.by)} longer now.`,
+    loss: (p: { cable: string; share: number }) =>
+      p.share === 0
+        ? `${p.cable} has no packet loss now.`
+        : `${p.cable} has ${share(p.share)} packet loss now.`,
+    extra: (p: { cable: string; by: number }) =>
+      p.by === 0
+        ? `${p.cable} is back to its normal latency.`
+        : `${p.cable} has ${amount(p.by)} more latency now.`,
+    block: (p: { ways: HostPairSummary }) => `Messages ${directionsText(p.ways)} are blocked now.`,
+    unblock: (p: { ways: HostPairSummary }) =>
+      `Messages ${directionsText(p.ways)} are no longer blocked.`,
+    hold: (p: { ways: HostPairSummary }) =>
+      `Messages ${directionsText(p.ways)} are held back now. None is lost.`,
+    release: (p: { ways: HostPairSummary }) =>
+      `Held messages ${directionsText(p.ways)} are delivered now.`,
+    storm: (p: { cables: readonly string[]; lasts: number }) =>
+      `A storm over ${cablesOf(p.cables)} for ${amount(p.lasts)}.`,
+    move: (p: { who: string; place: string }) =>
+      `${p.who} is at ${p.place} now and uses the replica there.`,
+    members: (p: { places: string }) => `Membership change: the voters are to be ${p.places}.`,
+    switch: (p: { rule: string }) => `The mode from now on: ${p.rule}.`,
+    answer: (p: { who: string }) => `You answer ${p.who} next, in the machine’s place.`,
+    home: (p: { who: string; place: string }) => `${p.who} is home again, at ${p.place}.`,
+    drop: (p: { what: string }) => `Dropped: ${p.what}. It is not retransmitted.`,
+    double: (p: { what: string }) => `Duplicated: ${p.what}.`,
+    holdOne: (p: { what: string }) => `Held back: ${p.what}. It waits where it arrives.`,
+    holdFor: (p: { what: string; lasts: number }) =>
+      `Held back for ${amount(p.lasts)}: ${p.what}. It waits where it arrives.`,
+    releaseOne: (p: { what: string }) => `Released: ${p.what}.`,
+  },
+  nothing: {
+    crash: (p: { place: string }) => `${p.place} is down already.`,
+    restart: (p: { place: string }) => `${p.place} has not crashed: nothing to restart.`,
+    pause: (p: { place: string }) => `${p.place} is not running: nothing to pause.`,
+    resume: (p: { place: string }) => `${p.place} is not paused: nothing to resume.`,
+    skew: (p: { place: string }) => `${p.place}’s clock is set to that already.`,
+    disk: (p: { place: string }) => `${p.place}’s disk has that latency already.`,
+    loss: (p: { cable: string }) => `${p.cable} has that packet loss already.`,
+    extra: (p: { cable: string }) => `${p.cable} has that latency already.`,
+    cut: (p: { cables: readonly string[] }) => `Cut already: ${cablesOf(p.cables)}.`,
+    heal: (p: { cables: readonly string[] }) => `Nothing to repair on ${cablesOf(p.cables)}.`,
+    block: (p: { ways: HostPairSummary }) =>
+      `Messages ${directionsText(p.ways)} are blocked already.`,
+    unblock: (p: { ways: HostPairSummary }) =>
+      `Messages ${directionsText(p.ways)} are not blocked.`,
+    hold: (p: { ways: HostPairSummary }) =>
+      `Messages ${directionsText(p.ways)} are held back already.`,
+    release: (p: { ways: HostPairSummary }) =>
+      `Messages ${directionsText(p.ways)} are not held back.`,
+    storm: 'A storm that lasts longer is over these cables already.',
+    move: (p: { who: string; place: string }) => `${p.who} is at ${p.place} already.`,
+    message: (p: { what: string }) => `No longer in flight: ${p.what}.`,
+    members: 'These are the voters already.',
+    switch: 'That is the mode already.',
+    answer: (p: { who: string }) => `That answer waits for ${p.who} already.`,
+  },
+  undone: {
+    crash: (p: { place: string }) => `${p.place}’s crash`,
+    restart: (p: { place: string }) => `${p.place}’s restart`,
+    pause: (p: { place: string }) => `${p.place}’s pause`,
+    resume: (p: { place: string }) => `the end of ${p.place}’s pause`,
+    skew: (p: { place: string }) => `the change of ${p.place}’s clock`,
+    disk: (p: { place: string }) => `the change of ${p.place}’s disk`,
+    loss: (p: { cable: string }) => `the change of ${p.cable}’s packet loss`,
+    extra: (p: { cable: string }) => `the change of ${p.cable}’s latency`,
+    block: (p: { ways: HostPairSummary }) => `the block on messages ${directionsText(p.ways)}`,
+    unblock: (p: { ways: HostPairSummary }) =>
+      `the unblocking of messages ${directionsText(p.ways)}`,
+    hold: (p: { ways: HostPairSummary }) => `the hold on messages ${directionsText(p.ways)}`,
+    release: (p: { ways: HostPairSummary }) => `the release of messages ${directionsText(p.ways)}`,
+    storm: (p: { cables: readonly string[] }) => `the storm over ${cablesOf(p.cables)}`,
+    move: (p: { who: string; place: string }) => `${p.who}’s move to ${p.place}`,
+    drop: (p: { what: string }) => `the loss of ${p.what}`,
+    double: (p: { what: string }) => `the duplicate of ${p.what}`,
+    holdOne: (p: { what: string }) => `the hold on ${p.what}`,
+    releaseOne: (p: { what: string }) => `the release of ${p.what}`,
+    members: 'the membership change',
+    switch: 'the mode switch',
+    answer: (p: { who: string }) => `your answer to ${p.who}`,
+  },
+};
+
+export type FaultMessages = typeof en;

@@ -1,0 +1,333 @@
+import { count, list } from '../format.ts';
+import { amount, share, signed } from './amounts.ts';
+import type { FaultMessages } from './en.ts';
+import type { HostPairSummary } from './shapes.ts';
+
+/** Lists a few cables by name; more are only counted. */
+const cablesOf = (cables: readonly string[]): string =>
+  cables.length > 3 ? `${count(cables.length)} cables` : list(cables, 'aur');
+
+/** Describes the messages in the given directions, as the subject of a sentence. */
+function messagesAlong(directions: HostPairSummary): string {
+  switch (directions.kind) {
+    case 'one':
+      return `${directions.from} se ${directions.to} jaane wale messages`;
+    case 'both':
+      return `${directions.from} aur ${directions.to} ke beech ke messages`;
+    case 'from':
+      return `${directions.from} se jaane wale messages`;
+    case 'to':
+      return `${directions.to} tak aane wale messages`;
+    case 'many':
+      return `${count(directions.count)} directions ke messages`;
+  }
+}
+
+export const hiLatn: FaultMessages = {
+  title: 'Aur todiye',
+  means: 'Fault daalte time bhi run chalta rehta hai. Undo = jaise hua hi na ho.',
+  parts: {
+    copy: 'Ek replica',
+    cable: 'Ek cable',
+    pair: 'Reachability',
+    weather: 'Toofan',
+    phone: 'Ek phone',
+    message: 'Ek message',
+  },
+  set: 'Lagaiye',
+  partsLabel: 'Kya todna hai',
+  copy: {
+    which: 'Kaun sa replica',
+    machine: 'Machine',
+    crash: 'Crash',
+    restart: 'Restart',
+    crashMeans:
+      'Crash mein woh sab mit jaata hai jo disk par nahi tha. Restart par replica disk se recover karta hai.',
+    pause: 'Pause',
+    resume: 'Resume',
+    pauseMeans:
+      'Pause mein process ruk jaata hai, jaise lambe garbage collection mein, par memory bachi rehti hai. Aane wale messages queue mein rukte hain.',
+    clock: 'Clock skew',
+    clockMeans:
+      'Iski ghadi kitni aage ya peeche hai. Asar timestamps par hota hai, timeouts par nahi.',
+    clockRight: 'nahi',
+    clockBy: 'Khud likhiye, ms mein',
+    disk: 'Disk latency',
+    diskMeans:
+      'Har fsync mein itna zyada time lagta hai. Jo write disk par bachna zaroori hai, uska ack fsync ke baad hi jaata hai.',
+    diskUsual: 'normal',
+    diskBy: 'Khud likhiye, ms mein',
+    look: 'Andar dekhiye',
+  },
+  cable: {
+    named: 'Network partition: kisko alag karna hai',
+    which: 'Kaun si cable',
+    cut: 'Kaatiye',
+    repair: 'Repair',
+    cutMeans: 'Cable katte time jo messages us par hote hain, woh kho jaate hain.',
+    loss: 'Packet loss',
+    lossMeans:
+      'Cable itne percent messages kho deti hai. TCP ki tarah, timeout ke baad woh dobara bheje jaate hain.',
+    goneMeans:
+      'Cable itne percent messages kho deti hai. UDP ki tarah, bhejne wale ko pata nahi chalta.',
+    lossBy: 'Khud likhiye, % mein',
+    lossUsual: 'normal',
+    extra: 'Extra latency, har taraf',
+    extraBy: 'Khud likhiye, ms mein',
+    extraUsual: 'kuch nahi',
+    table: 'Saari cables',
+    name: 'Cable',
+    state: 'Haalat',
+    delay: 'Latency',
+    whole: 'judi',
+    isCut: 'kati',
+    inStorm: 'toofan mein',
+    lossShort: 'Loss',
+    deed: 'Action',
+    choose: (p) => `${p.cable}: packet loss aur latency`,
+  },
+  pair: {
+    means:
+      'Row bhejti hai, column ko milta hai. Dabane se sirf woh ek direction band hoti ya khulti hai: asymmetric partition.',
+    grid: 'Kaun kis tak pahunchta hai',
+    corner: 'bheje ↓ paaye →',
+    press: 'Dabane par',
+    blocks: 'block karna',
+    blocksMeans: 'Us direction ke messages pahunchte hi drop ho jaate hain.',
+    holds: 'rokna',
+    holdsMeans: 'Us direction ke messages ruke rehte hain, aur aapke chhodne par pahunchte hain.',
+    says: (p) => `${p.place} se jaane wale saare messages`,
+    heard: (p) => `${p.place} tak aane wale saare messages`,
+    cell: ({ from, to, shown }) => {
+      switch (shown) {
+        case 'hears':
+          return `${from} se ${to}: reachable`;
+        case 'blocked':
+          return `${from} se ${to}: block`;
+        case 'held':
+          return `${from} se ${to}: roka hua`;
+        case 'both':
+          return `${from} se ${to}: block, aur roka hua`;
+        case 'cut':
+          return `${from} se ${to}: koi raasta nahi`;
+        case 'still':
+          return `${from} se ${to}: ek band ya pause hai`;
+      }
+    },
+    legend: {
+      hears: 'reachable',
+      blocked: 'block',
+      held: 'roka hua',
+      both: 'block aur roka hua',
+      cut: 'raasta nahi',
+      still: 'band ya pause',
+    },
+    two: 'Do jagahon ke beech',
+    from: 'Kahan se',
+    to: 'Kahan tak',
+    block: { one: 'Ek taraf block', both: 'Dono taraf block', end: 'Dono taraf kholiye' },
+    hold: { one: 'Ek taraf rokiye', both: 'Dono taraf rokiye', end: 'Dono taraf chhodiye' },
+    release: 'Chhodiye',
+  },
+  weather: {
+    means:
+      'Toofan mein cable ki latency teen guna hoti hai, packet loss 5 % badhta hai, aur connection beech-beech mein tootta hai. Agar scenario ne bandwidth tay ki ho, toh uska 60 % hi bachta hai.',
+    lasts: 'Kitni der',
+    take: 'Map par le jaiye',
+    over: (p) => (p.cables.length === 0 ? 'Neeche koi cable nahi' : `Neeche ${cablesOf(p.cables)}`),
+    tool: 'Toofan',
+    toolHelp: 'Toofan ko arrow keys se hilaiye, Enter se shuru kijiye, Escape se hataiye.',
+    here: 'Yahin shuru kijiye',
+    leave: 'Rehne dijiye',
+    nowOver: (p) => `${p.cable}: ${amount(p.left)} baaki`,
+    none: 'Abhi koi toofan nahi.',
+    now: 'Abhi',
+  },
+  phone: {
+    which: 'Kiska phone',
+    means:
+      'Roaming client: phone doosri jagah jaata hai aur wahin ke replica se poochta hai. Map par uska pin kheench bhi sakte hain.',
+    usesWhich: 'Kahan hai',
+    moveTo: (p) => `${p.place} bhejiye`,
+    menu: (p) => `${p.who} ka phone kahan jaye`,
+    sticky:
+      'Sticky session, yaani ek hi replica se poochne par, jo dikha woh dikhta rehta hai (monotonic reads). Replica badalne par purani value mil sakti hai.',
+  },
+  message: {
+    means:
+      'Yeh messages abhi raaste mein hain. Pehle run pause kijiye; map par bhi inko daba sakte hain.',
+    pause: 'Pause',
+    list: 'Abhi raaste mein',
+    none: 'Abhi raaste mein koi message nahi hai.',
+    rest: (p) => `Background mein aur: ${count(p.messages)}`,
+    which: 'Kaun sa message?',
+    drop: 'Drop kijiye',
+    double: 'Duplicate kijiye',
+    hold: 'Rokiye',
+    holdFor: (p) => `${amount(p.lasts)} rokiye`,
+    release: 'Jaane dijiye',
+    held: (p) => `Ruka hua: ${p.what}`,
+    own: {
+      request: (p) => `${p.who} ki request`,
+      answer: (p) => `${p.who} ke liye jawab`,
+    },
+    relayed: {
+      request: (p) => `${p.who} ki request, ${p.from} se ${p.to} tak`,
+      answer: (p) => `${p.who} ke liye jawab, ${p.from} se ${p.to} tak`,
+    },
+    between: {
+      request: (p) => `${p.from} se ${p.to} ko request`,
+      copy: (p) => `${p.from} se ${p.to} ko replication message`,
+      vote: (p) => `${p.from} aur ${p.to} ke beech election message`,
+      answer: (p) => `${p.from} se ${p.to} ko jawab`,
+      beat: (p) => `${p.from} se ${p.to} ko heartbeat`,
+      repair: (p) => `${p.from} se ${p.to} ko repair message`,
+    },
+    serving: (p) => `${p.what} (${p.who} ke liye)`,
+    notHere: (p) => `Is system mein nahi: ${p.what}`,
+    inVain: (p) =>
+      `Is mode mein koi asar nahi: yahan aisa message hai hi nahi, ya pehle hi pahunch chuka tha. Message: ${p.what}.`,
+  },
+  now: {
+    title: 'Abhi lage faults',
+    nothing:
+      'Cables par jo dikhta hai uske siva koi nahi: saare replicas chal rahe hain, aur koi direction block nahi hai.',
+    end: (p) => `${p.what}: ${p.how}`,
+    crashed: (p) => `${p.place} band hai`,
+    paused: (p) =>
+      p.waiting === 0
+        ? `${p.place} pause par hai`
+        : `${p.place} pause par hai · ruke messages: ${count(p.waiting)}`,
+    clock: (p) => `${p.place}: clock skew ${signed(p.by)}`,
+    disk: (p) => `${p.place} ki disk +${amount(p.by)}`,
+    loss: (p) => `${p.cable}: ${share(p.share)} packet loss`,
+    extra: (p) => `${p.cable} +${amount(p.by)}`,
+    cut: (p) => `${p.cable} kati hai`,
+    storm: (p) => `${p.cable} par toofan · ${amount(p.left)} baaki`,
+    blocked: (p) => `Block: ${messagesAlong(p.ways)}`,
+    held: (p) => `Ruke hue: ${messagesAlong(p.ways)}`,
+    moved: (p) => `${p.who} ka phone ghar se door: ${p.place} par`,
+    back: 'Wapas ghar',
+    right: 'Sahi kijiye',
+    asUsual: 'Normal kijiye',
+    open: 'Kholiye',
+  },
+  mute: {
+    dumb: 'sirf receive, send nahi',
+    deaf: 'sirf send, receive nahi',
+    alone: 'na send, na receive',
+    someDeaf: (p) => `${p.of} mein se ${p.count} tak pahunch nahi`,
+  },
+  tag: {
+    clock: (p) => signed(p.by),
+    disk: (p) => `+${amount(p.by)}`,
+    loss: (p) => `${share(p.share)} loss`,
+    extra: (p) => `+${amount(p.by)}`,
+    storm: 'toofan',
+  },
+  more: (p) => `${p.thing}: aur options`,
+  menu: (p) => `${p.thing} ke saath kya karna hai`,
+  deeds: {
+    clockAhead: (p) => `Clock skew +${amount(p.by)}`,
+    clockRight: 'Ghadi sahi kijiye',
+    diskSlow: (p) => `Disk +${amount(p.by)}`,
+    diskUsual: 'Disk normal',
+    dumb: 'Bhejna band',
+    heard: 'Bhejna chalu',
+    deaf: 'Receive band',
+    hearing: 'Receive chalu',
+    lose: (p) => `Packet loss ${share(p.share)}`,
+    loseNothing: 'Packet loss band',
+    slow: (p) => `Latency +${amount(p.by)}`,
+    quick: 'Latency normal',
+    storm: (p) => `${amount(p.lasts)} ka toofan`,
+  },
+  switchNow: {
+    lead: 'Run naye mode mein chalta rahega. Har replica apne paas ke data se shuru karega; mode badalne se partition ke paar koi data nahi jaata.',
+    to: (p) => `Ab se: ${p.rule}`,
+    other:
+      'Page par mode chunna alag baat hai: tab wahi requests aur cuts shuru se phir chalte hain.',
+  },
+  done: {
+    crash: (p) => `${p.place} crash hua: jo data disk par nahi tha, woh mit gaya.`,
+    restart: (p) => `${p.place} restart hua, aur disk ke data se phir chal raha hai.`,
+    pause: (p) => `${p.place} pause par hai: kuch nahi karta, par memory bachi hai.`,
+    resume: (p) => `${p.place} phir chal raha hai. Ruke hue messages ab pahunchte hain.`,
+    skew: (p) =>
+      p.offset === 0
+        ? `${p.place} ki ghadi phir sahi hai.`
+        : `${p.place} ki ghadi ab ${amount(Math.abs(p.offset))} ${p.offset > 0 ? 'aage' : 'peeche'} hai.`,
+    disk: (p) =>
+      p.by === 0
+        ? `${p.place} ki disk phir normal hai.`
+        : `${p.place} par har fsync mein ab ${amount(p.by)} zyada lagta hai.`,
+    loss: (p) =>
+      p.share === 0
+        ? `${p.cable} par ab packet loss nahi hai.`
+        : `${p.cable} par ab ${share(p.share)} packet loss hai.`,
+    extra: (p) =>
+      p.by === 0
+        ? `${p.cable} ki latency phir normal hai.`
+        : `${p.cable} ki latency ab ${amount(p.by)} zyada hai.`,
+    block: (p) => `${messagesAlong(p.ways)} ab block hain.`,
+    unblock: (p) => `${messagesAlong(p.ways)} ab block nahi hain.`,
+    hold: (p) => `${messagesAlong(p.ways)} ab ruke rahenge. Koi khoyega nahi.`,
+    release: (p) => `${messagesAlong(p.ways)} chhod diye: ab pahunch rahe hain.`,
+    storm: (p) => `${cablesOf(p.cables)} par ${amount(p.lasts)} ka toofan.`,
+    move: (p) => `${p.who} ka phone ab ${p.place} par hai aur wahin ke replica se poochta hai.`,
+    drop: (p) => `Drop hua: ${p.what}. Koi isko dobara nahi bhejega.`,
+    double: (p) => `Message do baar bheja: ${p.what}.`,
+    holdOne: (p) => `Message roka: ${p.what}. Jahan pahunchega, wahin rukega.`,
+    holdFor: (p) => `Message ${amount(p.lasts)} roka: ${p.what}. Jahan pahunchega, wahin rukega.`,
+    releaseOne: (p) => `Message jaane diya: ${p.what}.`,
+    members: (p) => `Membership change: ab voters honge ${p.places}.`,
+    switch: (p) => `Ab se mode: ${p.rule}.`,
+    answer: (p) => `${p.who} ko agla jawab machine nahi, aap denge.`,
+    home: (p) => `${p.who} ka phone phir ghar par hai: ${p.place}.`,
+  },
+  nothing: {
+    crash: (p) => `${p.place} pehle se band hai.`,
+    restart: (p) => `${p.place} crash nahi hua: restart karne ko kuch nahi.`,
+    pause: (p) => `${p.place} abhi chal hi nahi raha: pause karne ko kuch nahi.`,
+    resume: (p) => `${p.place} pause par nahi hai: resume karne ko kuch nahi.`,
+    skew: (p) => `${p.place} ki ghadi pehle se aisi hai.`,
+    disk: (p) => `${p.place} ki disk latency pehle se itni hi hai.`,
+    loss: (p) => `${p.cable} par pehle se itna hi packet loss hai.`,
+    extra: (p) => `${p.cable} ki latency pehle se itni hi hai.`,
+    cut: (p) => `Pehle se kati: ${cablesOf(p.cables)}.`,
+    heal: (p) => `${cablesOf(p.cables)} mein repair karne ko kuch nahi.`,
+    block: (p) => `${messagesAlong(p.ways)} pehle se block hain.`,
+    unblock: (p) => `${messagesAlong(p.ways)} block nahi hain.`,
+    hold: (p) => `${messagesAlong(p.ways)} pehle se ruke hue hain.`,
+    release: (p) => `${messagesAlong(p.ways)} ruke hue nahi hain.`,
+    storm: 'In cables par pehle se isse lamba toofan hai.',
+    move: (p) => `${p.who} ka phone pehle se ${p.place} par hai.`,
+    message: (p) => `Ab raaste mein nahi: ${p.what}.`,
+    members: 'Pehle se yahi voters hain.',
+    switch: 'Pehle se yahi mode hai.',
+    answer: (p) => `${p.who} ke liye yahi jawab pehle se taiyaar hai.`,
+  },
+  undone: {
+    crash: (p) => `${p.place} ka crash`,
+    restart: (p) => `${p.place} ka restart`,
+    pause: (p) => `${p.place} ka pause`,
+    resume: (p) => `${p.place} ka resume`,
+    skew: (p) => `${p.place} ki ghadi ka badlaav`,
+    disk: (p) => `${p.place} ki disk ka badlaav`,
+    loss: (p) => `${p.cable} ke packet loss ka badlaav`,
+    extra: (p) => `${p.cable} ki latency ka badlaav`,
+    block: (p) => `${messagesAlong(p.ways)} block karna`,
+    unblock: (p) => `${messagesAlong(p.ways)} unblock karna`,
+    hold: (p) => `${messagesAlong(p.ways)} rokna`,
+    release: (p) => `${messagesAlong(p.ways)} chhodna`,
+    storm: (p) => `${cablesOf(p.cables)} par toofan`,
+    move: (p) => `${p.who} ka ${p.place} par jaana`,
+    drop: (p) => `${p.what}: drop karna`,
+    double: (p) => `${p.what}: do baar bhejna`,
+    holdOne: (p) => `${p.what}: rokna`,
+    releaseOne: (p) => `${p.what}: jaane dena`,
+    members: 'membership change',
+    switch: 'mode ka badlaav',
+    answer: (p) => `${p.who} ko aapka jawab`,
+  },
+};

@@ -1,0 +1,324 @@
+import { count, list } from '../format.ts';
+import { amount, share, signed } from './amounts.ts';
+import type { FaultMessages } from './en.ts';
+import type { HostPairSummary } from './shapes.ts';
+
+/** Lists a few cables by name; more are only counted. */
+const cablesOf = (cables: readonly string[]): string =>
+  cables.length > 3 ? `${count(cables.length)} केबल` : list(cables, 'और');
+
+/** Describes the messages in the given directions, as the subject of a sentence. */
+function messagesAlong(directions: HostPairSummary): string {
+  switch (directions.kind) {
+    case 'one':
+      return `${directions.from} से ${directions.to} जाने वाले मैसेज`;
+    case 'both':
+      return `${directions.from} और ${directions.to} के बीच के मैसेज`;
+    case 'from':
+      return `${directions.from} से जाने वाले मैसेज`;
+    case 'to':
+      return `${directions.to} तक आने वाले मैसेज`;
+    case 'many':
+      return `${count(directions.count)} दिशाओं के मैसेज`;
+  }
+}
+
+export const hi: FaultMessages = {
+  title: 'और तोड़िए',
+  means: 'Fault डालते समय भी रन चलता रहता है। Undo = जैसे हुआ ही न हो।',
+  parts: {
+    copy: 'एक replica',
+    cable: 'एक केबल',
+    pair: 'Reachability',
+    weather: 'तूफ़ान',
+    phone: 'एक फ़ोन',
+    message: 'एक मैसेज',
+  },
+  set: 'लगाइए',
+  partsLabel: 'क्या तोड़ना है',
+  copy: {
+    which: 'कौन-सा replica',
+    machine: 'मशीन',
+    crash: 'क्रैश',
+    restart: 'रीस्टार्ट',
+    crashMeans: 'क्रैश में वह सब मिट जाता है जो डिस्क पर नहीं था। रीस्टार्ट पर replica डिस्क से रिकवर करता है।',
+    pause: 'पॉज़',
+    resume: 'फिर चलाइए',
+    pauseMeans:
+      'पॉज़ में प्रोसेस रुक जाता है, जैसे लंबे garbage collection में, पर मेमोरी बची रहती है। आने वाले मैसेज क़तार में रुकते हैं।',
+    clock: 'Clock skew',
+    clockMeans: 'इसकी घड़ी कितनी आगे या पीछे है। असर timestamp पर होता है, timeout पर नहीं।',
+    clockRight: 'नहीं',
+    clockBy: 'ख़ुद लिखिए, ms में',
+    disk: 'डिस्क की latency',
+    diskMeans:
+      'हर fsync में इतना ज़्यादा समय लगता है। जो write डिस्क पर बचना ज़रूरी है, उसका ack fsync के बाद ही जाता है।',
+    diskUsual: 'नॉर्मल',
+    diskBy: 'ख़ुद लिखिए, ms में',
+    look: 'अंदर देखिए',
+  },
+  cable: {
+    named: 'Network partition: किसे अलग करना है',
+    which: 'कौन-सी केबल',
+    cut: 'काटिए',
+    repair: 'रिपेयर',
+    cutMeans: 'केबल कटते समय जो मैसेज उस पर होते हैं, वे खो जाते हैं।',
+    loss: 'Packet loss',
+    lossMeans: 'केबल इतने प्रतिशत मैसेज खो देती है। TCP की तरह, timeout के बाद वे दोबारा भेजे जाते हैं।',
+    goneMeans: 'केबल इतने प्रतिशत मैसेज खो देती है। UDP की तरह, भेजने वाले को पता नहीं चलता।',
+    lossBy: 'ख़ुद लिखिए, % में',
+    lossUsual: 'नॉर्मल',
+    extra: 'अतिरिक्त latency, हर तरफ़',
+    extraBy: 'ख़ुद लिखिए, ms में',
+    extraUsual: 'कुछ नहीं',
+    table: 'सारी केबल',
+    name: 'केबल',
+    state: 'हालत',
+    delay: 'Latency',
+    whole: 'जुड़ी',
+    isCut: 'कटी',
+    inStorm: 'तूफ़ान में',
+    lossShort: 'Loss',
+    deed: 'काम',
+    choose: (p) => `${p.cable}: packet loss और latency`,
+  },
+  pair: {
+    means:
+      'पंक्ति भेजती है, कॉलम को मिलता है। दबाने से सिर्फ़ वह एक दिशा बंद होती या खुलती है: asymmetric partition।',
+    grid: 'कौन किस तक पहुँचता है',
+    corner: 'भेजे ↓ पाए →',
+    press: 'दबाने पर',
+    blocks: 'ब्लॉक करना',
+    blocksMeans: 'उस दिशा के मैसेज पहुँचते ही ड्रॉप हो जाते हैं।',
+    holds: 'रोकना',
+    holdsMeans: 'उस दिशा के मैसेज रुके रहते हैं, और आपके छोड़ने पर पहुँचते हैं।',
+    says: (p) => `${p.place} से जाने वाले सारे मैसेज`,
+    heard: (p) => `${p.place} तक आने वाले सारे मैसेज`,
+    cell: ({ from, to, shown }) => {
+      switch (shown) {
+        case 'hears':
+          return `${from} से ${to}: reachable`;
+        case 'blocked':
+          return `${from} से ${to}: ब्लॉक`;
+        case 'held':
+          return `${from} से ${to}: रोका हुआ`;
+        case 'both':
+          return `${from} से ${to}: ब्लॉक, और रोका हुआ`;
+        case 'cut':
+          return `${from} से ${to}: कोई रास्ता नहीं`;
+        case 'still':
+          return `${from} से ${to}: एक बंद या पॉज़ है`;
+      }
+    },
+    legend: {
+      hears: 'reachable',
+      blocked: 'ब्लॉक',
+      held: 'रोका हुआ',
+      both: 'ब्लॉक और रोका हुआ',
+      cut: 'रास्ता नहीं',
+      still: 'बंद या पॉज़',
+    },
+    two: 'दो जगहों के बीच',
+    from: 'कहाँ से',
+    to: 'कहाँ तक',
+    block: { one: 'एक तरफ़ ब्लॉक', both: 'दोनों तरफ़ ब्लॉक', end: 'दोनों तरफ़ खोलिए' },
+    hold: { one: 'एक तरफ़ रोकिए', both: 'दोनों तरफ़ रोकिए', end: 'दोनों तरफ़ छोड़िए' },
+    release: 'छोड़िए',
+  },
+  weather: {
+    means:
+      'तूफ़ान में केबल की latency तीन गुना होती है, packet loss 5 % बढ़ता है, और कनेक्शन बीच-बीच में टूटता है। अगर सिनेरियो ने बैंडविड्थ तय की हो, तो उसका 60 % ही बचता है।',
+    lasts: 'कितनी देर',
+    take: 'मैप पर ले जाइए',
+    over: (p) => (p.cables.length === 0 ? 'नीचे कोई केबल नहीं' : `नीचे ${cablesOf(p.cables)}`),
+    tool: 'तूफ़ान',
+    toolHelp: 'तूफ़ान को ऐरो बटन से हिलाइए, Enter से शुरू कीजिए, Escape से हटाइए।',
+    here: 'यहीं शुरू कीजिए',
+    leave: 'रहने दीजिए',
+    nowOver: (p) => `${p.cable}: ${amount(p.left)} बाक़ी`,
+    none: 'अभी कोई तूफ़ान नहीं।',
+    now: 'अभी',
+  },
+  phone: {
+    which: 'किसका फ़ोन',
+    means:
+      'रोमिंग क्लाइंट: फ़ोन दूसरी जगह जाता है और वहीं के replica से पूछता है। मैप पर उसका पिन खींच भी सकते हैं।',
+    usesWhich: 'कहाँ है',
+    moveTo: (p) => `${p.place} भेजिए`,
+    menu: (p) => `${p.who} का फ़ोन कहाँ जाए`,
+    sticky:
+      'Sticky session, यानी एक ही replica से पूछने पर, जो दिखा वह दिखता रहता है (monotonic reads)। Replica बदलने पर पुरानी वैल्यू मिल सकती है।',
+  },
+  message: {
+    means: 'ये मैसेज अभी रास्ते में हैं। पहले रन रोकिए; मैप पर भी इन्हें दबा सकते हैं।',
+    pause: 'रोकिए',
+    list: 'अभी रास्ते में',
+    none: 'अभी रास्ते में कोई मैसेज नहीं है।',
+    rest: (p) => `बैकग्राउंड में और: ${count(p.messages)}`,
+    which: 'कौन सा मैसेज?',
+    drop: 'ड्रॉप कीजिए',
+    double: 'डुप्लिकेट कीजिए',
+    hold: 'रोकिए',
+    holdFor: (p) => `${amount(p.lasts)} रोकिए`,
+    release: 'जाने दीजिए',
+    held: (p) => `रुका हुआ: ${p.what}`,
+    own: {
+      request: (p) => `${p.who} की रिक्वेस्ट`,
+      answer: (p) => `${p.who} के लिए जवाब`,
+    },
+    relayed: {
+      request: (p) => `${p.who} की रिक्वेस्ट, ${p.from} से ${p.to} तक`,
+      answer: (p) => `${p.who} के लिए जवाब, ${p.from} से ${p.to} तक`,
+    },
+    between: {
+      request: (p) => `${p.from} से ${p.to} को रिक्वेस्ट`,
+      copy: (p) => `${p.from} से ${p.to} को replication मैसेज`,
+      vote: (p) => `${p.from} और ${p.to} के बीच election मैसेज`,
+      answer: (p) => `${p.from} से ${p.to} को जवाब`,
+      beat: (p) => `${p.from} से ${p.to} को heartbeat`,
+      repair: (p) => `${p.from} से ${p.to} को repair मैसेज`,
+    },
+    serving: (p) => `${p.what} (${p.who} के लिए)`,
+    notHere: (p) => `इस सिस्टम में नहीं: ${p.what}`,
+    inVain: (p) =>
+      `इस mode में कोई असर नहीं: यहाँ ऐसा मैसेज है ही नहीं, या पहले ही पहुँच चुका था। मैसेज: ${p.what}।`,
+  },
+  now: {
+    title: 'अभी लगे fault',
+    nothing: 'केबलों पर जो दिखता है उसके सिवा कोई नहीं: सारे replica चल रहे हैं, और कोई दिशा ब्लॉक नहीं है।',
+    end: (p) => `${p.what}: ${p.how}`,
+    crashed: (p) => `${p.place} बंद है`,
+    paused: (p) =>
+      p.waiting === 0 ? `${p.place} पॉज़ पर है` : `${p.place} पॉज़ पर है · रुके मैसेज: ${count(p.waiting)}`,
+    clock: (p) => `${p.place}: clock skew ${signed(p.by)}`,
+    disk: (p) => `${p.place} की डिस्क +${amount(p.by)}`,
+    loss: (p) => `${p.cable}: ${share(p.share)} packet loss`,
+    extra: (p) => `${p.cable} +${amount(p.by)}`,
+    cut: (p) => `${p.cable} कटी है`,
+    storm: (p) => `${p.cable} पर तूफ़ान · ${amount(p.left)} बाक़ी`,
+    blocked: (p) => `ब्लॉक: ${messagesAlong(p.ways)}`,
+    held: (p) => `रुके हुए: ${messagesAlong(p.ways)}`,
+    moved: (p) => `${p.who} का फ़ोन घर से दूर: ${p.place} पर`,
+    back: 'वापस घर',
+    right: 'सही कीजिए',
+    asUsual: 'नॉर्मल कीजिए',
+    open: 'खोलिए',
+  },
+  mute: {
+    dumb: 'पाता है, भेज नहीं सकता',
+    deaf: 'भेजता है, पा नहीं सकता',
+    alone: 'न भेज सकता, न पा सकता',
+    someDeaf: (p) => `${p.of} में से ${p.count} तक पहुँच नहीं`,
+  },
+  tag: {
+    clock: (p) => signed(p.by),
+    disk: (p) => `+${amount(p.by)}`,
+    loss: (p) => `${share(p.share)} loss`,
+    extra: (p) => `+${amount(p.by)}`,
+    storm: 'तूफ़ान',
+  },
+  more: (p) => `${p.thing}: और विकल्प`,
+  menu: (p) => `${p.thing} के साथ क्या करना है`,
+  deeds: {
+    clockAhead: (p) => `Clock skew +${amount(p.by)}`,
+    clockRight: 'घड़ी सही कीजिए',
+    diskSlow: (p) => `डिस्क +${amount(p.by)}`,
+    diskUsual: 'डिस्क नॉर्मल',
+    dumb: 'भेजना बंद',
+    heard: 'भेजना चालू',
+    deaf: 'रिसीव बंद',
+    hearing: 'रिसीव चालू',
+    lose: (p) => `Packet loss ${share(p.share)}`,
+    loseNothing: 'Packet loss बंद',
+    slow: (p) => `Latency +${amount(p.by)}`,
+    quick: 'Latency नॉर्मल',
+    storm: (p) => `${amount(p.lasts)} का तूफ़ान`,
+  },
+  switchNow: {
+    lead: 'रन नए mode में चलता रहेगा। हर replica अपने पास के डेटा से शुरू करेगा; mode बदलने से partition के पार कोई डेटा नहीं जाता।',
+    to: (p) => `अब से: ${p.rule}`,
+    other: 'पेज पर mode चुनना अलग बात है: तब वही रिक्वेस्ट और कट शुरू से फिर चलते हैं।',
+  },
+  done: {
+    crash: (p) => `${p.place} क्रैश हुआ: जो डेटा डिस्क पर नहीं था, वह मिट गया।`,
+    restart: (p) => `${p.place} रीस्टार्ट हुआ, और डिस्क के डेटा से फिर चल रहा है।`,
+    pause: (p) => `${p.place} पॉज़ पर है: कुछ नहीं करता, पर मेमोरी बची है।`,
+    resume: (p) => `${p.place} फिर चल रहा है। रुके हुए मैसेज अब पहुँचते हैं।`,
+    skew: (p) =>
+      p.offset === 0
+        ? `${p.place} की घड़ी फिर सही है।`
+        : `${p.place} की घड़ी अब ${amount(Math.abs(p.offset))} ${p.offset > 0 ? 'आगे' : 'पीछे'} है।`,
+    disk: (p) =>
+      p.by === 0
+        ? `${p.place} की डिस्क फिर नॉर्मल है।`
+        : `${p.place} पर हर fsync में अब ${amount(p.by)} ज़्यादा लगता है।`,
+    loss: (p) =>
+      p.share === 0
+        ? `${p.cable} पर अब packet loss नहीं है।`
+        : `${p.cable} पर अब ${share(p.share)} packet loss है।`,
+    extra: (p) =>
+      p.by === 0
+        ? `${p.cable} की latency फिर नॉर्मल है।`
+        : `${p.cable} की latency अब ${amount(p.by)} ज़्यादा है।`,
+    block: (p) => `${messagesAlong(p.ways)} अब ब्लॉक हैं।`,
+    unblock: (p) => `${messagesAlong(p.ways)} अब ब्लॉक नहीं हैं।`,
+    hold: (p) => `${messagesAlong(p.ways)} अब रुके रहेंगे। कोई खोएगा नहीं।`,
+    release: (p) => `${messagesAlong(p.ways)} छोड़ दिए: अब पहुँच रहे हैं।`,
+    storm: (p) => `${cablesOf(p.cables)} पर ${amount(p.lasts)} का तूफ़ान।`,
+    move: (p) => `${p.who} का फ़ोन अब ${p.place} पर है और वहीं के replica से पूछता है।`,
+    drop: (p) => `ड्रॉप हुआ: ${p.what}। कोई इसे दोबारा नहीं भेजेगा।`,
+    double: (p) => `मैसेज दो बार भेजा: ${p.what}।`,
+    holdOne: (p) => `मैसेज रोका: ${p.what}। जहाँ पहुँचेगा, वहीं रुकेगा।`,
+    holdFor: (p) => `मैसेज ${amount(p.lasts)} रोका: ${p.what}। जहाँ पहुँचेगा, वहीं रुकेगा।`,
+    releaseOne: (p) => `मैसेज जाने दिया: ${p.what}।`,
+    members: (p) => `Membership change: अब voter होंगे ${p.places}।`,
+    switch: (p) => `अब से mode: ${p.rule}।`,
+    answer: (p) => `${p.who} को अगला जवाब मशीन नहीं, आप देंगे।`,
+    home: (p) => `${p.who} का फ़ोन फिर घर पर है: ${p.place}।`,
+  },
+  nothing: {
+    crash: (p) => `${p.place} पहले से बंद है।`,
+    restart: (p) => `${p.place} क्रैश नहीं हुआ: रीस्टार्ट करने को कुछ नहीं।`,
+    pause: (p) => `${p.place} अभी चल ही नहीं रहा: पॉज़ करने को कुछ नहीं।`,
+    resume: (p) => `${p.place} पॉज़ पर नहीं है: फिर चलाने को कुछ नहीं।`,
+    skew: (p) => `${p.place} की घड़ी पहले से ऐसी है।`,
+    disk: (p) => `${p.place} की डिस्क की latency पहले से इतनी ही है।`,
+    loss: (p) => `${p.cable} पर पहले से इतना ही packet loss है।`,
+    extra: (p) => `${p.cable} की latency पहले से इतनी ही है।`,
+    cut: (p) => `पहले से कटी: ${cablesOf(p.cables)}।`,
+    heal: (p) => `${cablesOf(p.cables)} में रिपेयर करने को कुछ नहीं।`,
+    block: (p) => `${messagesAlong(p.ways)} पहले से ब्लॉक हैं।`,
+    unblock: (p) => `${messagesAlong(p.ways)} ब्लॉक नहीं हैं।`,
+    hold: (p) => `${messagesAlong(p.ways)} पहले से रुके हुए हैं।`,
+    release: (p) => `${messagesAlong(p.ways)} रुके हुए नहीं हैं।`,
+    storm: 'इन केबलों पर पहले से इससे लंबा तूफ़ान है।',
+    move: (p) => `${p.who} का फ़ोन पहले से ${p.place} पर है।`,
+    message: (p) => `अब रास्ते में नहीं: ${p.what}।`,
+    members: 'पहले से यही voter हैं।',
+    switch: 'पहले से यही mode है।',
+    answer: (p) => `${p.who} के लिए यही जवाब पहले से तैयार है।`,
+  },
+  undone: {
+    crash: (p) => `${p.place} का क्रैश`,
+    restart: (p) => `${p.place} का रीस्टार्ट`,
+    pause: (p) => `${p.place} का पॉज़`,
+    resume: (p) => `${p.place} का फिर चलना`,
+    skew: (p) => `${p.place} की घड़ी का बदलाव`,
+    disk: (p) => `${p.place} की डिस्क का बदलाव`,
+    loss: (p) => `${p.cable} के packet loss का बदलाव`,
+    extra: (p) => `${p.cable} की latency का बदलाव`,
+    block: (p) => `${messagesAlong(p.ways)} ब्लॉक करना`,
+    unblock: (p) => `${messagesAlong(p.ways)} अनब्लॉक करना`,
+    hold: (p) => `${messagesAlong(p.ways)} रोकना`,
+    release: (p) => `${messagesAlong(p.ways)} छोड़ना`,
+    storm: (p) => `${cablesOf(p.cables)} पर तूफ़ान`,
+    move: (p) => `${p.who} का ${p.place} पर जाना`,
+    drop: (p) => `${p.what}: ड्रॉप करना`,
+    double: (p) => `${p.what}: दो बार भेजना`,
+    holdOne: (p) => `${p.what}: रोकना`,
+    releaseOne: (p) => `${p.what}: जाने देना`,
+    members: 'membership का बदलाव',
+    switch: 'mode का बदलाव',
+    answer: (p) => `${p.who} को आपका जवाब`,
+  },
+};

@@ -1,0 +1,46 @@
+/** Messages for the gallery of systems and the current system's panel. */
+
+export const en = {
+  title: 'Systems',
+  lead: 'A database keeps more than money, and not everything needs the same mode.',
+  /** Marks the system that is currently open. */
+  here: 'on screen now',
+  tries: 'Try it',
+  ofSystem: (p: { name: string }) => `${p.name}: Try it`,
+  show: 'Show me',
+  showThis: (p: { title: string }) => `Show me: ${p.title}`,
+  skip: 'Skip ahead',
+  nextTry: 'Next try',
+  /** Shown while a demonstration plays: its title and what to watch. */
+  shown: (p: { title: string; see: string }) =>
+    `${p.title}${p.title.endsWith('?') ? '' : '.'} ${p.see}`,
+  soFar: 'This run so far',
+  episode: 'Often said',
+  measured: 'Measured here',
+  scripted: 'The wallet, with a scripted partition',
+  all: 'All systems',
+  /** The built-in scenarios that are no system. */
+  scenarios: {
+    mumbai: {
+      name: 'Mumbai',
+      summary: 'Five data centres, one replica in each. Two phones share a wallet.',
+    },
+    'mumbai-island-cut': {
+      name: 'Mumbai: South Mumbai is cut off',
+      summary:
+        'Ten customers share five wallets. A network partition cuts South Mumbai off from 10 s to 30 s.',
+    },
+    india: {
+      name: 'India',
+      summary:
+        'Mumbai, Delhi and Bengaluru with three replicas each. A phone in every city and one in Indore.',
+    },
+    'india-dc-cut': {
+      name: 'India: Delhi is cut off',
+      summary:
+        'Twelve customers whose wallets are used from every city. A network partition cuts Delhi off from 10 s to 30 s.',
+    },
+  } as Readonly<Record<string, { readonly name: string; readonly summary: string }>>,
+};
+
+export type GalleryMessages = typeof en;

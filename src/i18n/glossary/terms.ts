@@ -1,0 +1,79 @@
+/** Finds glossary terms in a text. Terms are written in Latin script in every language. */
+
+/** Restricts a pattern to whole words: no letter or hyphen may touch the match. */
+const word = ({ source, flags }: RegExp): RegExp =>
+  new RegExp(`(?<![\\w-])(?:${source})(?![\\w-])`, `g${flags}`);
+
+/**
+ * Patterns by term. Abbreviations match only in capitals. A word with an everyday sense matches only in a
+ * technical context, or before Devanagari, where Latin script implies the term.
+ */
+const SPELLINGS = {
+  cap: /CAP(?: theorem)?(?! Local)/,
+  consistency: /consistency|lineariz(?:able|ability)/i,
+  availability: /availability/i,
+  partitionTolerance: /partition[ -]toleran(?:ce|t)/i,
+  partition: /(?:network )?partition(?:s|ed)?/i,
+  cp: /CP/,
+  ap: /AP/,
+  ca: /CA/,
+  pacelc: /PACELC/,
+  replica: /replicas?/i,
+  mode: /(?<!(?:dark|light|failure|flight|private|room) )modes?/i,
+  violation: /violations?/i,
+  staleRead: /stale(?: reads?)?/i,
+  latency: /latenc(?:y|ies)|p50|p99/i,
+  models: /consistency models?|causal consistency/i,
+  eventual: /eventual(?: consistency|ly consistent)/i,
+  tunable: /tunable(?: consistency)?|consistency levels?|N, R,? (?:and |aur |और )?W/i,
+  quorum: /quorums?|R \+ W > N/i,
+  lww: /last[ -]write[ -]wins|LWW/i,
+  crdt: /CRDTs?/,
+  hintedHandoff: /hinted hand-?offs?/i,
+  readRepair: /read[ -]repairs?/i,
+  antiEntropy: /anti-entropy/i,
+  leader: /leaders?/i,
+  term: /(?<=\b(?:Raft|election|new|newer|higher|older|its|nay[ae]) )term|term(?= [\dऀ-ॿ])/i,
+  log: /(?:Raft|replicated) logs?|log entr(?:y|ies)|(?<=\b(?:its|their) )logs?|log(?= [ऀ-ॿ])/i,
+  splitBrain: /split[ -]brain/i,
+  twoPhase: /2PC|two-phase commit/i,
+  saga: /sagas?/i,
+  idempotency: /idempoten(?:cy(?: keys?)?|ce|t)/i,
+  breaker: /circuit breakers?/i,
+  rpo: /RPO/,
+  rto: /RTO/,
+  branch: /branch(?:es)?(?<!(?:bank|बैंक).*)(?!.*(?:bank|बैंक))/i,
+  bug: /(?:injected )?bugs?/i,
+} as const;
+
+export type Term = keyof typeof SPELLINGS;
+
+/** All terms in glossary order: the theorem first, related terms together. */
+export const GLOSSARY_TERMS = Object.keys(SPELLINGS) as readonly Term[];
+
+const PATTERNS = GLOSSARY_TERMS.map((term) => [term, word(SPELLINGS[term])] as const);
+
+export interface Occurrence {
+  readonly term: Term;
+  readonly from: number;
+  readonly to: number;
+}
+
+/** Returns each term's first occurrence, in text order. If two overlap, the earlier or longer one wins. */
+export function findTerms(text: string): readonly Occurrence[] {
+  const all = PATTERNS.flatMap(([term, pattern]) =>
+    [...text.matchAll(pattern)].map(({ index, 0: { length } }) => ({
+      term,
+      from: index,
+      to: index + length,
+    })),
+  ).toSorted((a, b) => a.from - b.from || b.to - a.to);
+  const first = new Map<Term, Occurrence>();
+  let end = 0;
+  for (const found of all) {
+    if (found.from < end) continue;
+    end = found.to;
+    if (!first.has(found.term)) first.set(found.term, found);
+  }
+  return [...first.values()];
+}

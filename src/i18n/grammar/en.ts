@@ -1,0 +1,37 @@
+/** English grammar helpers for numbers, replica counts and partition sides. */
+import { count } from '../format.ts';
+
+const numbers = ['No', 'One', 'Two', 'Three', 'Four', 'Five'];
+export const inWords = (n: number): string => numbers[n] ?? count(n);
+/** True if a name takes a plural verb, e.g. "BKC and Andheri" or "The western suburbs". */
+export const many = (name: string): boolean => / and |suburbs$/i.test(name);
+export const isCutOff = (cut: string): string => `${cut} ${many(cut) ? 'are' : 'is'} cut off.`;
+export const noMajority = (side: string): string =>
+  `${side} ${many(side) ? 'have' : 'has'} no majority`;
+export const plural = (n: number, one: string, many: string): string =>
+  `${count(n)} ${n === 1 ? one : many}`;
+export const cablesCut = (n: number): string =>
+  n === 1 ? 'A cable is cut' : `${inWords(n)} cables are cut`;
+
+/** Where the replicas that a consistency level requires must be. */
+export type Where = 'anywhere' | 'own-region' | 'every-region';
+/** The operations that a partition side can still serve. */
+export type Can = 'both' | 'read' | 'write' | 'neither';
+
+/** A quorum: the number of replicas required, out of how many, and where. */
+export interface QuorumShare {
+  readonly need: number;
+  readonly of: number;
+  readonly where: Where;
+}
+
+/** Appends the region to a replica count. With `each`, the count is per region rather than a total. */
+export function ofCopies(copies: string, where: Where, each?: 'each'): string {
+  if (where === 'anywhere') return copies;
+  if (where === 'own-region') return `${copies} in its own region`;
+  return each ? `${copies} in every region` : `${copies}, a majority in every region`;
+}
+
+const SHORT_WHERE = { anywhere: '', 'own-region': ' locally', 'every-region': ' in each' } as const;
+export const shareOf = ({ need, of, where }: QuorumShare): string =>
+  `${need} of ${of}${SHORT_WHERE[where]}`;

@@ -1,0 +1,34 @@
+/** Hinglish grammar helpers for numbers, replica counts and partition sides. */
+import { count } from '../format.ts';
+import type { QuorumShare, Where } from './en.ts';
+
+const numbers = ['Koi nahi', 'Ek', 'Do', 'Teen', 'Chaar', 'Paanch'];
+export const inWords = (n: number): string => numbers[n] ?? count(n);
+export const cablesCut = (n: number): string =>
+  n === 1 ? 'Ek cable kati hai' : `${count(n)} cables kati hain`;
+
+export function ofCopies(copies: string, where: Where): string {
+  if (where === 'anywhere') return copies;
+  return where === 'own-region'
+    ? `apne region ke ${copies}`
+    : `har region ki majority, yaani ${copies}`;
+}
+
+/** Says that a side is cut off, e.g. "South baaki se alag hai.", with "hain" for a plural. */
+export const isApart = (cut: string): string =>
+  `${cut} baaki se alag ${/ aur /.test(cut) ? 'hain' : 'hai'}.`;
+
+/** Formats a ticking age in whole seconds, with the unit in full or abbreviated as "sec". */
+export function seconds(micros: number, short?: 'sec'): string {
+  const whole = Math.floor(micros / 1_000_000);
+  return `${whole}\u00a0${short ?? (whole === 1 ? 'second' : 'seconds')}`;
+}
+
+/** Counts an English noun, which is plural from 2 on: "1 payment", "2 payments". */
+export const plural = (n: number, one: string, many = `${one}s`): string =>
+  `${count(n)} ${n === 1 ? one : many}`;
+export const copiesOf = (n: number): string => plural(n, 'replica');
+
+const WHOSE = { anywhere: '', 'own-region': 'apne region ke ', 'every-region': 'har region ke ' };
+export const shareOf = ({ need, of, where }: QuorumShare): string =>
+  `${WHOSE[where]}${of} mein se ${need}`;

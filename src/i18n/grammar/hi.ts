@@ -1,0 +1,24 @@
+/** Hindi grammar helpers for numbers, replica counts and partition sides. */
+import { count } from '../format.ts';
+import type { QuorumShare, Where } from './en.ts';
+
+const numbers = ['कोई नहीं', 'एक', 'दो', 'तीन', 'चार', 'पाँच'];
+export const inWords = (n: number): string => numbers[n] ?? count(n);
+export const cablesCut = (n: number): string =>
+  n === 1 ? 'एक केबल कटी है' : `${count(n)} केबल कटी हैं`;
+
+export function ofCopies(copies: string, where: Where): string {
+  if (where === 'anywhere') return copies;
+  return where === 'own-region' ? `अपने रीजन के ${copies}` : `हर रीजन की majority, यानी ${copies}`;
+}
+
+/** Says that a side is cut off, e.g. "साउथ बाक़ी से अलग है।", with हैं for a plural. */
+export const isApart = (cut: string): string =>
+  `${cut} बाक़ी से अलग ${/ और /.test(cut) ? 'हैं' : 'है'}।`;
+
+/** Formats a ticking age in whole seconds, with the unit in full. */
+export const seconds = (micros: number): string => `${Math.floor(micros / 1_000_000)}\u00a0सेकंड`;
+
+const WHOSE = { anywhere: '', 'own-region': 'अपने रीजन के ', 'every-region': 'हर रीजन के ' };
+export const shareOf = ({ need, of, where }: QuorumShare): string =>
+  `${WHOSE[where]}${of} में से ${need}`;

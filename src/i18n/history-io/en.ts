@@ -1,0 +1,278 @@
+/**
+ * Messages about imported histories: file errors, check results and explanations. Each error says how to fix it.
+ * A, B, C refer to operations listed earlier.
+ */
+interface At {
+  /** A position in the file, e.g. "line 12" or "event 12". */
+  readonly since: string;
+}
+
+export const en = {
+  line: (p: { line: string }) => `line ${p.line}`,
+  event: (p: { event: string }) => `event ${p.event}`,
+  /** Location prefix of an error message. */
+  where: (p: { line: string; event: string | null }) =>
+    p.event === null ? `Line ${p.line}` : `Line ${p.line}, event ${p.event}`,
+  problems: {
+    'unknown-format':
+      'This is not a history that we can read. There are three formats: JSON lines, EDN as Jepsen writes it, and the log of a Jepsen run.',
+    'no-history': 'There is no operation in it.',
+    'no-beginning': (p: { model: string }) =>
+      `A ${p.model} needs its initial balances, and nobody read them before money moved. Give them as "init", such as {"asha": 500}.`,
+    'not-json': (p: { text: string }) =>
+      `“${p.text}” is not JSON. Each line must be one whole history or one event.`,
+    'breaks-off': 'The text breaks off here. Part of the file is missing. Copy it again.',
+    spread:
+      'This JSON is spread over several lines, and is incomplete. Copy it again, or write each history on a line of its own, as “jq -c .” does.',
+    unclosed: (p: { opener: string }) =>
+      `What begins here with ${p.opener} never ends. Part of the file is missing, or a closing bracket.`,
+    unopened: (p: { closer: string }) =>
+      `${p.closer} closes nothing here. Take it out, or add what it should close.`,
+    mismatched: (p: { opener: string; closer: string } & At) =>
+      `${p.closer} cannot close the ${p.opener} of ${p.since}. One of the two is wrong, or a bracket between them is missing.`,
+    'not-edn': (p: { text: string }) =>
+      `${p.text} is not EDN. Write a string in quotes, and nil for no value.`,
+    'odd-map': (p: { field: string }) => `${p.field} has no value. Each name in { } needs one.`,
+    twice: (p: { field: string }) => `${p.field} appears twice in one { }. Keep the right one.`,
+    'too-deep': (p: { limit: string }) =>
+      `Lists are nested more than ${p.limit} deep. No history needs that: a closing bracket may be missing.`,
+    'too-long': (p: { limit: string }) =>
+      `This goes on for more than ${p.limit} characters. Divide the history by keys, or look for a missing line break, quote or bracket.`,
+    'too-many': (p: { limit: string }) =>
+      `This history has more than ${p.limit} events. Divide it by keys, or record a shorter run.`,
+    'not-a-history':
+      'This is neither a history nor an event. A history has "events" or "sessions", an event has "process", "type", "f" and "value".',
+    'not-an-event': (p: { text: string }) =>
+      `${p.text} is not an event. An event is [process, type, f, value] or {process, type, f, value}.`,
+    'not-a-log-line': (p: { text: string }) =>
+      `${p.text} is not an event. An event is “0 :invoke :read nil”. Delete lines of another kind; mend this one if it is damaged.`,
+    missing: (p: { field: string }) => `The event has no ${p.field}. Add it.`,
+    'wrong-type': (p: { field: string; expected: string; found: string }) =>
+      `${p.field} must be ${p.expected}, not ${p.found}.`,
+    'unknown-model': (p: { model: string; known: string }) =>
+      `There is no model ${p.model}. Take one of ${p.known}.`,
+    'unknown-operation': (p: { f: string; model: string; known: string }) =>
+      `The model ${p.model} has no operation ${p.f}, only ${p.known}. Name the right model, or rename the operation.`,
+    unsuited: (p: { f: string; expected: string; found: string }) =>
+      `${p.f} needs ${p.expected} here, not ${p.found}.`,
+    'not-causal': (p: { model: string }) =>
+      `Causal consistency can be checked for registers, not for a ${p.model}.`,
+    busy: (p: { process: string } & At) =>
+      `Process ${p.process} begins an operation while its last one (${p.since}) is open. Record how that one ended, or give each concurrent client a process of its own.`,
+    gone: (p: { process: string } & At) =>
+      `Process ${p.process} goes on after an operation whose outcome is unknown (${p.since}). That one may still take effect: let the client go on under a new process.`,
+    'completes-nothing': (p: { process: string; type: string }) =>
+      `Process ${p.process} is told “${p.type}” but had asked for nothing. Its invoke is missing.`,
+    'other-operation': (p: { process: string; asked: string; answered: string } & At) =>
+      `Process ${p.process} asked for ${p.asked} (${p.since}) and is answered about ${p.answered}. One of the two lines is wrong or missing.`,
+    'operation-number': (p: { number: string; f: string }) =>
+      `Operation ${p.number} is ${p.f} in Porcupine’s example, and this one does not look like it. Write "get", "put" or "append" in place of the numbers.`,
+    'unsuited-status':
+      'This status does not fit its operation. ErrVersion answers a put that names a Version; ErrNoKey answers a get, or a put with a Version above 0.',
+    'returns-first':
+      'Return is earlier than Call. Correct the time, or write null for an operation that never returned.',
+    unpaired: (p: { id: string }) =>
+      `Id ${p.id} must have one call and then one return. An event is missing, doubled or out of order.`,
+  },
+  warning: (p: { text: string }) => `Warning: ${p.text}`,
+  warnings: {
+    'absent-after-read':
+      'An operation failed because its key did not exist, after a read had returned a value of that key. Failures are not checked, so this may hide a lost write.',
+    'initial-rejected': (p: { what: string }) =>
+      `${p.what} was seen before any write of it to that key. It counts as a violation, because the key was first read as nil or other keys had been given that value. If it is the initial value, give it with --init.`,
+    'initial-of-other-key': (p: { what: string }) =>
+      `${p.what} was taken for an initial value, but another key had been given that value before. The store may have mixed keys up: give the initial value with --init to check that.`,
+    'final-reads-differ':
+      'The final reads differ. Unanswered additions can explain that, but the replicas were not seen to agree.',
+    'unread-field': (p: { field: string }) =>
+      `The field ${p.field} is not understood and was ignored. If it changes what an operation means, the verdict may be wrong.`,
+    'unread-status': (p: { status: string }) =>
+      `The status “${p.status}” is not understood. Such operations count as unanswered, which may hide a violation.`,
+    'numbered-operations':
+      'Operations are numbered. 0 was taken for get, 1 for put and 2 for append, as in Porcupine’s example; write the names to be sure.',
+    'other-value': (p: { f: string; asked: string; answered: string }) =>
+      `${p.f} ${p.asked} is acknowledged with ${p.answered}. Only what was asked is checked.`,
+    'absent-after-write':
+      'An operation failed because its key did not exist, after a write to that key was acknowledged. Failures are not checked, so this may hide a lost write.',
+    'no-invocations':
+      'The history has no invocations. The order of each process is checked, real time is not.',
+    'unknown-balances':
+      'Too many transfers overlap the first read to tell the initial balances, so that read is taken to be right. Give them with --init to check it too.',
+    'no-answers': 'No operation has an answer, so nothing was put to the test.',
+    'no-reads': 'No read was answered, so little was put to the test.',
+    'nil-reads':
+      'Reads of nil count as unanswered, as in Jepsen. If nil means that the key was absent, they may be stale: check with --model cas-register.',
+    unchecked: (p: { n: string }) =>
+      `Acknowledged additions that no final read follows are not checked: ${p.n}.`,
+    'not-registers': (p: { n: string }) =>
+      `Operations that no checker applies to: ${p.n}. They do not count as violations, and prove nothing.`,
+    behind: (p: { processes: string }) =>
+      `The last read of these processes was still stale: ${p.processes}. Only later reads by others count as final; mark final reads with :final? true.`,
+  },
+  /** Descriptions of the value that a field or an operation requires. */
+  expected: {
+    name: 'a name or a number',
+    text: 'a text',
+    type: 'invoke, ok, fail or info',
+    kind: 'false or "call", true or "return"',
+    list: 'a list',
+    step: '["w" or "r", key, value]',
+    pair: 'two values, [old, new]',
+    number: 'a number',
+    steps: 'a list of ["read" or "write", key, value]',
+    appends: 'a list of ["append", key, value] or ["r", key, list]',
+    lists: 'a list, or lists by their names',
+    transfer: '{from, to, amount}',
+    balances: 'the balance of every account by its name',
+    keyed: '[key, value] like the others',
+  },
+  judged: {
+    history: (p: { id: string; model: string; operations: string; verdict: string }) =>
+      `${p.id} (${p.model}, ${p.operations} ${p.operations === '1' ? 'operation' : 'operations'}): ${p.verdict}`,
+    transactions: (p: { id: string; levels: string }) => `${p.id}: ${p.levels}`,
+    /** `property` is a term, such as "linearizable". */
+    ok: (p: { property: string }) => `${p.property}: one order explains every answer.`,
+    /** `at` names the event at which the history became invalid, with its line if it has one. */
+    violated: (p: { property: string; at: string }) => `not ${p.property}: a violation at ${p.at}.`,
+    violatedSomewhere: (p: { property: string }) =>
+      `not ${p.property}. The first violating event was not determined.`,
+    causal: 'causally consistent: nobody saw an effect without its cause.',
+    unchecked: 'not checked for linearizability: CRDTs and payments are not registers.',
+    converged: 'the replicas converge: the final reads show what was acknowledged.',
+    diverged: (p: { at: string }) => `the replicas do not converge, as ${p.at} shows.`,
+    converges: (p: { model: string }) =>
+      `Its replicas do converge. If the system guarantees only eventual consistency, as in Maelstrom’s workloads, check it as ${p.model} (--model ${p.model}).`,
+    unknown: {
+      ambiguous:
+        'undecided, which is not a pass. It holds if the statuses that are not understood mean “unanswered”, but not if they are answers.',
+      behind:
+        'undecided, which is not a pass. The last reads after all additions differ: a replica may have caught up later, or never.',
+      unanswered:
+        'undecided, which is not a pass. No operation has an answer that could be checked.',
+      unsettled:
+        'undecided, which is not a pass. The history ends without a read after the last addition.',
+      budget: 'undecided, which is not a pass. The search reached its limit.',
+      merges:
+        'undecided, which is not a pass. This is a CRDT: its replicas merge writes, and linearizability is not guaranteed.',
+      undecided:
+        'undecided, which is not a pass. Some values were written more than once, so a read does not tell which write it saw.',
+    },
+    /** `value` is already formatted in history notation. */
+    assumed: (p: { value: string }) =>
+      `The file gives no initial value; it was taken to be ${p.value}.`,
+    /** Transaction anomalies, keyed by their names in Jepsen’s Elle. */
+    anomalies: {
+      'thin-air': 'a value that nobody wrote',
+      'duplicate-elements': 'an element twice in one list',
+      'incompatible-order': 'one list in two orders',
+      G1a: 'a value whose transaction had failed (a dirty read)',
+      G1b: 'a value that its own transaction replaced (an intermediate read)',
+      'dirty-update': 'a committed write on top of one that had failed',
+      'future-read': 'a value that was only written afterwards',
+      internal: 'a transaction that disagrees with itself',
+      G0: 'writes that each come before the other (a write cycle)',
+      G1c: 'transactions that each saw the other’s writes (circular information flow)',
+      'lost-update': 'two updates that began from the same value, each blind to the other',
+      'G-single': 'a read that missed a write it had to see (read skew)',
+      'G-nonadjacent': 'reads in a cycle, each missing a write',
+      'G2-item': 'transactions in a cycle, each blind to what the next wrote (write skew)',
+    },
+    counted: {
+      '': '',
+      '-process': ', if each client’s session order counts',
+      '-realtime': ', if real-time order counts',
+    },
+    anomaly: (p: { name: string; means: string; n: string }) =>
+      `${p.name}${p.n === '1' ? '' : ` (${p.n} times)`}: ${p.means}.`,
+    isolation: {
+      'strict-serializable': 'strict serializability',
+      'strong-session-serializable': 'strong session serializability',
+      serializable: 'serializability',
+      'snapshot-isolation': 'snapshot isolation',
+      'read-committed': 'read committed',
+      'read-uncommitted': 'read uncommitted',
+    },
+    /** A short description of each isolation level's guarantee. */
+    isolationMeans: {
+      'strict-serializable': 'one after another, in real-time order',
+      'strong-session-serializable': 'one after another, each client’s own in order',
+      serializable: 'as if one after another',
+      'snapshot-isolation': 'each reads from one snapshot, and no update is lost',
+      'read-committed': 'nobody sees what failed or is half done',
+      'read-uncommitted': 'no dirty writes',
+    },
+    holds: (p: { model: string; means: string; next: string; nextMeans: string }) =>
+      `It satisfies ${p.model} (${p.means}), but not ${p.next} (${p.nextMeans}).`,
+    holdsUnproven: (p: { model: string; means: string; next: string; nextMeans: string }) =>
+      `It does not satisfy ${p.next} (${p.nextMeans}). Nothing found rules out ${p.model} (${p.means}).`,
+    holdsNone: 'It satisfies no isolation level, not even read uncommitted.',
+    levels: { rc: 'read committed', ra: 'read atomic', cc: 'causal' },
+    level: {
+      ok: (p: { level: string }) => `${p.level} holds`,
+      violated: (p: { level: string }) => `${p.level} is violated`,
+      unknown: (p: { level: string }) => `${p.level} is undecided`,
+    },
+    all: (p: { ok: string; violated: string; unknown: string; broken: string }) =>
+      `${p.ok} ok, ${p.violated} violated, ${p.unknown} undecided or not checked, ${p.broken} unreadable`,
+  },
+  operation: {
+    /** `what` is the operation in history notation, e.g. read x → 3. */
+    is: (p: { name: string; what: string; process: string; from: string; to: string | null }) =>
+      `${p.name} is ${p.what} by process ${p.process}, ${p.to === null ? `from event ${p.from} on` : `events ${p.from} to ${p.to}`}.`,
+    /** Introduces an operation of a transactional history. */
+    ofSession: (p: { name: string; what: string; process: string }) =>
+      `${p.name} is ${p.what} of session ${p.process}.`,
+    refused: 'refused',
+    unanswered: 'never answered',
+  },
+  explanation: {
+    contradiction: (p: { a: string; b: string; after: string; before: string }) =>
+      `${p.a} must come after ${p.b}, because ${p.after}; yet ${p.a} must come before ${p.b}, because ${p.before}.`,
+    because: {
+      'real-time': (p: { from: string; to: string }) => `${p.from} had ended before ${p.to} began`,
+      'reads-from': (p: { from: string; to: string }) => `${p.to} saw what ${p.from} had written`,
+      session: (p: { from: string; to: string }) => `one client did ${p.from} before ${p.to}`,
+      overwrite: (p: { from: string; to: string }) =>
+        `${p.from} had not yet seen what ${p.to} wrote`,
+      update: (p: { from: string; to: string }) => `${p.to} went on from what ${p.from} had left`,
+    },
+    replaced: (p: { from: string; to: string; writer: string }) =>
+      `${p.from} still saw what ${p.writer} had written before ${p.to} replaced it`,
+    /** `reader` came after `from` and should have seen its write. */
+    missed: (p: { from: string; to: string; reader: string }) =>
+      `${p.reader} had to see ${p.from} and still read what ${p.to} had written`,
+    flaws: {
+      'no-subset-sum': (p: { a: string }) =>
+        `No subset of the additions made by then sums to the answer of ${p.a}.`,
+      'unexpected-element': (p: { a: string; value: string }) =>
+        `${p.a} shows ${p.value}, which nobody had added.`,
+      'diverged-element': (p: { a: string; value: string }) =>
+        `${p.a} is a final read and lacks ${p.value}, which was in the set before it began.`,
+      'unexpected-sum': (p: { a: string; value: string }) =>
+        `No part of the additions made by then gives the answer of ${p.a}; the limit is ${p.value}.`,
+      'diverged-sum': (p: { a: string; value: string }) =>
+        `${p.a} is a final read and is not the sum of the additions; the nearest possible is ${p.value}.`,
+      'thin-air': (p: { a: string }) => `${p.a} saw a value that nobody had written.`,
+      intermediate: (p: { a: string }) =>
+        `${p.a} saw a value that its writer replaced in the same transaction.`,
+      own: (p: { a: string }) => `${p.a} did not see what it had written itself.`,
+      refused: (p: { a: string; b: string }) =>
+        `${p.a} saw what ${p.b} would have written, but ${p.b} was refused.`,
+      unproven: (p: { a: string }) =>
+        `One order explains the history until ${p.a} ends, and none after that. The proof has too many operations to show.`,
+      several: (p: { a: string }) => `What ${p.a} read and wrote on one key does not fit together.`,
+      duplicate: (p: { a: string }) => `${p.a} saw the same element twice in one list.`,
+      disorder: (p: { a: string; b: string }) =>
+        `${p.a} and ${p.b} saw one list in two orders. Neither can have grown into the other.`,
+      future: (p: { a: string }) => `${p.a} saw what it wrote itself only afterwards.`,
+    },
+    alone: (p: { a: string }) => `Nothing that was done before ${p.a} ended explains its answer.`,
+    together: (p: { all: string }) =>
+      `No order of ${p.all} explains all of their answers; without any one of them there is an order.`,
+    fine: (p: { a: string; values: string }) => `${p.a} could rightly have answered ${p.values}.`,
+    and: 'and',
+    or: 'or',
+  },
+};
+
+export type RecordMessages = typeof en;

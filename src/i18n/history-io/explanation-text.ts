@@ -1,0 +1,140 @@
+/** Explains why no order of some operations is valid, in sentences that call the operations A, B, C. */
+import { list } from '../format.ts';
+import type { RecordMessages } from './en.ts';
+
+export interface ExplainedOperationLike {
+  readonly process: number | string;
+  readonly f: string;
+  readonly key: string | null;
+  readonly asked: unknown;
+  readonly answered: unknown;
+  readonly type: 'ok' | 'fail' | 'info';
+  /**
+   * Positions of the invoke and completion events. `end` is Infinity if unknown; null if the history has no
+   * positions.
+   */
+  readonly at: { readonly call: number; readonly end: number } | null;
+}
+
+/** An ordering constraint between two operations, by index: `from` must come before `to`. */
+export interface Because {
+  readonly from: number;
+  readonly to: number;
+  readonly why: keyof RecordMessages['explanation']['because'];
+  /** For `overwrite`: the operation that had to see `from` but still read what `to` wrote. */
+  readonly reader?: number;
+  /** For `overwrite` without `reader`: the writer of the value that `from` saw and `to` replaced. */
+  readonly replaced?: number;
+}
+
+export interface ExplanationLike {
+  readonly operations: readonly ExplainedOperationLike[];
+  /** Why the first operation must come both after and before the second. Null if no such pair exists. */
+  readonly contradiction: {
+    readonly after: readonly Because[];
+    readonly before: readonly Because[];
+  } | null;
+  /** The kind of anomaly, if a read is impossible in every order. */
+  readonly flaw: keyof RecordMessages['explanation']['flaws'] | null;
+  /** Index of the offending operation; `fine` lists the results that would have been valid. */
+  readonly blame: number;
+  readonly fine: readonly unknown[];
+  /** The element or sum that `flaw` refers to. */
+  readonly value?: unknown;
+}
+
+/** Returns the letter for an operation index: A, B, ... Z, A1, B1, ... */
+export function letter(at: number): string {
+  const name = String.fromCharCode(65 + (at % 26));
+  return at < 26 ? name : `${name}${Math.floor(at / 26)}`;
+}
+
+/** Returns one sentence per operation, followed by why they contradict each other. */
+export function explanationSentences(words: RecordMessages, result: ExplanationLike): string[] {
+  return [...operationSentences(words, result.operations), ...reasonSentences(words, result)];
+}
+
+/** Introduces each operation and its letter. */
+export function operationSentences(
+  words: RecordMessages,
+  operations: readonly ExplainedOperationLike[],
+): string[] {
+  return operations.map((operation, at) => {
+    const { process, at: events } = operation;
+    const who = {
+      name: letter(at),
+      what: operationNotation(words, operation),
+      process: String(process),
+    };
+    if (events === null) return words.operation.ofSession(who);
+    const to = events.end === Infinity ? null : String(events.end);
+    return words.operation.is({ ...who, from: String(events.call), to });
+  });
+}
+
+/** Explains why no valid order exists, and which results would have been valid. */
+export function reasonSentences(words: RecordMessages, result: ExplanationLike): string[] {
+  const { fine, blame } = result;
+  const say = words.explanation;
+  const why = reason(words, result);
+  if (fine.length === 0) return [why];
+  return [why, say.fine({ a: letter(blame), values: list(fine.map(notation), say.or) })];
+}
+
+function reason(words: RecordMessages, result: ExplanationLike): string {
+  const { operations, contradiction, flaw } = result;
+  const say = words.explanation;
+  if (flaw) return say.flaws[flaw]({ a: letter(0), b: letter(1), value: notation(result.value) });
+  if (contradiction) {
+    const because = (edges: readonly Because[]): string =>
+      list(
+        edges.map((edge) => becauseText(words, edge)),
+        say.and,
+      );
+    const { after, before } = contradiction;
+    const [a, b] = [letter(0), letter(1)];
+    return say.contradiction({ a, b, after: because(after), before: because(before) });
+  }
+  const all = operations.map((_, at) => letter(at));
+  if (all.length === 1) return say.alone({ a: all[0]! });
+  return say.together({ all: list(all, say.and) });
+}
+
+function becauseText({ explanation }: RecordMessages, because: Because): string {
+  const { from, to, why, reader, replaced } = because;
+  const edge = { from: letter(from), to: letter(to) };
+  if (reader !== undefined) return explanation.missed({ ...edge, reader: letter(reader) });
+  if (replaced !== undefined) return explanation.replaced({ ...edge, writer: letter(replaced) });
+  return explanation.because[why](edge);
+}
+
+const notation = (value: unknown): string => JSON.stringify(value) ?? 'null';
+const ASKS = new Set(['read', 'r', 'get', 'dequeue']);
+
+/** Formats an operation in history notation: `read x → 3`, `cas [0,1] (refused)`. */
+export function operationNotation(
+  words: RecordMessages,
+  operation: ExplainedOperationLike,
+): string {
+  const { f, key, asked, answered, type } = operation;
+  const value = type === 'ok' ? (answered ?? asked ?? null) : (asked ?? null);
+  const text =
+    f === 'txn' && isSteps(value)
+      ? `[${value.map(([step, of, result]) => actText(step, of, result, type === 'ok')).join(', ')}]`
+      : actText(f, key, value, type === 'ok');
+  if (type === 'ok') return text;
+  return `${text} (${type === 'fail' ? words.operation.refused : words.operation.unanswered})`;
+}
+
+type Step = readonly [f: string, key: string, value: unknown];
+
+const isSteps = (value: unknown): value is readonly Step[] =>
+  Array.isArray(value) &&
+  value.length > 0 &&
+  value.every((step) => Array.isArray(step) && step.length === 3);
+
+function actText(f: string, key: string | null, value: unknown, result: boolean): string {
+  const name = key === null ? f : `${f} ${key}`;
+  if (ASKS.has(f)) return result ? `${name} → ${notation(value)}` : name;
+  return value === null ? name : `${name} ${notation(value)}`;
+}

@@ -1,0 +1,250 @@
+import type { RecordMessages } from './en.ts';
+
+export const hiLatn: RecordMessages = {
+  line: (p) => `line ${p.line}`,
+  event: (p) => `event ${p.event}`,
+  where: (p) => (p.event === null ? `Line ${p.line}` : `Line ${p.line}, event ${p.event}`),
+  problems: {
+    'unknown-format':
+      'Aisi history hum nahi padh sakte. Teen formats chalte hain: JSON lines, Jepsen ka EDN, aur Jepsen run ki log file.',
+    'no-history': 'Ismein ek bhi operation nahi hai.',
+    'no-beginning': (p) =>
+      `${p.model} ke liye shuruaati balance pata hone chahiye, aur paisa chalne se pehle kisi ne unko padha nahi. Unko "init" mein likhiye, jaise {"asha": 500}.`,
+    'not-json': (p) =>
+      `“${p.text}” JSON nahi hai. Har line mein ek poori history ya ek event hona chahiye.`,
+    'breaks-off': 'Text yahin toot jaata hai. File adhoori hai: usko dobara copy kijiye.',
+    spread:
+      'Yeh JSON kai lines mein phaila hai aur poora nahi hai. Phir se copy kijiye, ya har history ek hi line mein likhiye, jaise “jq -c .” karta hai.',
+    unclosed: (p) =>
+      `Yahan ${p.opener} khulta hai aur kahin band nahi hota. File adhoori hai, ya closing bracket chhoot gaya.`,
+    unopened: (p) =>
+      `Yahan ${p.closer} kuch band nahi karta. Usko hataiye, ya jo khulna tha woh jodiye.`,
+    mismatched: (p) =>
+      `${p.closer} se ${p.since} ka ${p.opener} band nahi hota. Dono mein se ek galat hai, ya beech mein koi bracket chhoota hai.`,
+    'not-edn': (p) =>
+      `${p.text} EDN nahi hai. Text quotes mein likha jaata hai, aur khaali ko nil likhte hain.`,
+    'odd-map': (p) => `${p.field} ki value nahi hai. { } mein har naam ke saath ek value chahiye.`,
+    twice: (p) => `${p.field} ek hi { } mein do baar hai. Jo sahi hai wahi rakhiye.`,
+    'too-deep': (p) =>
+      `List ke andar list, ${p.limit} se bhi gehri. Kisi history ko itna nahi chahiye: shayad closing bracket chhoot gaya.`,
+    'too-long': (p) =>
+      `Yeh ${p.limit} characters se bhi lamba chalta hai. History ko keys ke hisaab se baantiye, ya dekhiye ki kahin line break, quote ya bracket toh nahi chhoota.`,
+    'too-many': (p) =>
+      `Is history mein ${p.limit} se zyada events hain. Usko keys ke hisaab se baantiye, ya chhota run record kijiye.`,
+    'not-a-history':
+      'Yeh na history hai, na event. History mein "events" ya "sessions" hote hain, event mein "process", "type", "f" aur "value".',
+    'not-an-event': (p) =>
+      `${p.text} event nahi hai. Event aisa hota hai: [process, type, f, value] ya {process, type, f, value}.`,
+    'not-a-log-line': (p) =>
+      `${p.text} event nahi hai. Event aisa hota hai: “0 :invoke :read nil”. Doosri tarah ki lines hata dijiye; agar yeh line kharab ho, toh theek kijiye.`,
+    missing: (p) => `Event mein ${p.field} nahi hai. Usko jodiye.`,
+    'wrong-type': (p) => `${p.field} ${p.expected} hona chahiye, ${p.found} nahi.`,
+    'unknown-model': (p) => `${p.model} naam ka koi model nahi hai. Inmein se chuniye: ${p.known}.`,
+    'unknown-operation': (p) =>
+      `${p.model} mein ${p.f} naam ka operation nahi hota, sirf ${p.known}. Sahi model bataiye, ya operation ka naam badaliye.`,
+    unsuited: (p) => `${p.f} ke saath yahan ${p.expected} chahiye, ${p.found} nahi.`,
+    'not-causal': (p) =>
+      `Causal consistency sirf register ke liye jaanchi ja sakti hai, ${p.model} ke liye nahi.`,
+    busy: (p) =>
+      `Process ${p.process} ka pichhla operation (${p.since}) abhi khula hai aur woh naya shuru karta hai. Pichhle ka nateeja likhiye, ya saath-saath chalne wale har client ko apna process dijiye.`,
+    gone: (p) =>
+      `Process ${p.process} us operation ke baad bhi chalta rehta hai jiska nateeja kisi ko nahi pata (${p.since}). Woh operation abhi bhi apply ho sakta hai: client ko aage naye process ke naam se chalaiye.`,
+    'completes-nothing': (p) =>
+      `Process ${p.process} ko “${p.type}” mila, par usne kuch maanga hi nahi tha. Uska invoke chhoot gaya hai.`,
+    'other-operation': (p) =>
+      `Process ${p.process} ne ${p.asked} maanga (${p.since}) aur jawab ${p.answered} ka mila. Dono mein se ek line galat hai ya chhooti hai.`,
+    'operation-number': (p) =>
+      `Porcupine ke example mein operation ${p.number} ka matlab ${p.f} hai, par yeh waisa nahi dikhta. Numbers ki jagah "get", "put" ya "append" likhiye.`,
+    'unsuited-status':
+      'Yeh status is operation par nahi baithta. ErrVersion us put ka jawab hai jismein Version ho; ErrNoKey get ka, ya us put ka jiska Version 0 se bada ho.',
+    'returns-first':
+      'Return ka time Call se pehle hai. Time theek kijiye, ya agar jawab aaya hi na ho, toh null likhiye.',
+    unpaired: (p) =>
+      `Id ${p.id} ka pehle ek call aur phir ek return hona chahiye. Koi event chhoota hai, do baar hai, ya galat jagah hai.`,
+  },
+  warning: (p) => `Dhyan dein: ${p.text}`,
+  warnings: {
+    'absent-after-read':
+      'Ek operation key na milne se fail hua, jabki ek read us key ki value dikha chuka tha. Fail hue operations jaanche nahi jaate, isliye koi khoya hua write chhup sakta hai.',
+    'initial-rejected': (p) =>
+      `${p.what} us key par likhe jaane se pehle hi dikh gaya. Isko violation maana gaya, kyunki key ka pehla read nil tha ya yeh value doosri keys par likhi gayi thi. Agar yahi initial value hai, toh --init se dijiye.`,
+    'initial-of-other-key': (p) =>
+      `${p.what} ko initial value maana gaya, par yeh value pehle doosri key par likhi ja chuki thi. Ho sakta hai store ne keys mila di hon: jaanchne ke liye initial value --init se dijiye.`,
+    'final-reads-differ':
+      'Aakhri reads alag-alag hain. Wajah bina jawab wale adds ho sakte hain, par replicas ek jaise nahi dikhe.',
+    'unread-field': (p) =>
+      `Field ${p.field} samajh nahi aayi, isliye chhod di gayi. Agar usse operation ka matlab badalta ho, toh faisla galat ho sakta hai.`,
+    'unread-status': (p) =>
+      `Status “${p.status}” samajh nahi aaya. Aise operations bina jawab ke maane gaye, jisse koi violation chhup sakta hai.`,
+    'numbered-operations':
+      'Operations ke naam ki jagah number hain. Porcupine ke example ki tarah 0 ko get, 1 ko put aur 2 ko append maana gaya; pakka karne ke liye naam likhiye.',
+    'other-value': (p) =>
+      `${p.f} ${p.asked} ke jawab mein ${p.answered} aaya. Jaanch sirf uski hui jo maanga gaya tha.`,
+    'absent-after-write':
+      'Ek operation key na milne se fail hua, jabki us key ka write confirm ho chuka tha. Fail hue operations jaanche nahi jaate, isliye koi lost write chhup sakta hai.',
+    'no-invocations':
+      'History mein invoke nahi hain. Har process ka apna order jaancha gaya, real-time order nahi.',
+    'unknown-balances':
+      'Pehle read ke dauraan itne transfers khule hain ki shuruaati balance pata nahi chalte, isliye woh read sahi maana gaya. Agar usko bhi jaanchna ho, toh balance --init se dijiye.',
+    'no-answers': 'Kisi operation ka jawab nahi hai, isliye kuch parkha nahi gaya.',
+    'no-reads': 'Kisi read ka jawab nahi aaya, isliye bahut kam parkha gaya.',
+    'nil-reads':
+      'Jepsen ki tarah nil wale reads bina jawab ke maane gaye. Agar nil ka matlab hai ki key nahi thi, toh woh stale reads ho sakte hain: --model cas-register se jaanchiye.',
+    unchecked: (p) =>
+      `Confirm hue jin adds ke baad koi final read nahi hai, woh jaanche nahi gaye: ${p.n}.`,
+    'not-registers': (p) =>
+      `Jin operations par koi checker laagu nahi hota: ${p.n}. Woh violation nahi gine jaate, aur unse kuch saabit bhi nahi hota.`,
+    behind: (p) =>
+      `In processes ka pichhla read abhi stale tha: ${p.processes}. Sirf doosre processes ke baad wale reads final maane gaye; final reads par :final? true likhiye.`,
+  },
+  expected: {
+    name: 'naam ya number',
+    text: 'text',
+    type: 'invoke, ok, fail ya info',
+    kind: 'false ya "call", true ya "return"',
+    list: 'list',
+    step: '["w" ya "r", key, value]',
+    pair: 'do values, [purani, nayi],',
+    number: 'number',
+    steps: '["read" ya "write", key, value] ki list',
+    appends: '["append", key, value] ya ["r", key, list] ki list',
+    lists: 'ek list, ya naam se lists',
+    transfer: '{from, to, amount}',
+    balances: 'har account ka balance, uske naam ke saath,',
+    keyed: 'baaki sab ki tarah [key, value]',
+  },
+  judged: {
+    history: (p) =>
+      `${p.id} (${p.model}, ${p.operations} ${p.operations === '1' ? 'operation' : 'operations'}): ${p.verdict}`,
+    transactions: (p) => `${p.id}: ${p.levels}`,
+    ok: (p) => `${p.property} hai: ek hi order mein har jawab sahi baithta hai.`,
+    violated: (p) => `${p.property} nahi hai: ${p.at} par violation hai.`,
+    violatedSomewhere: (p) =>
+      `${p.property} nahi hai. Pehla violation kis event par hai, yeh tay nahi hua.`,
+    causal: 'causally consistent hai: kisi ne asar uski wajah ke bina nahi dekha.',
+    unchecked: 'linearizability ki jaanch nahi hui: CRDT aur payments register nahi hain.',
+    converged: 'replicas converge karte hain: jo confirm hua, woh final reads mein dikhta hai.',
+    diverged: (p) => `replicas converge nahi karte; yeh ${p.at} mein dikhta hai.`,
+    converges: (p) =>
+      `Iske replicas converge zaroor karte hain. Agar system sirf eventual consistency ki guarantee deta ho, jaise Maelstrom ke workloads mein, toh isko ${p.model} maankar jaanchiye (--model ${p.model}).`,
+    unknown: {
+      ambiguous:
+        'faisla nahi hua. Isko pass mat samajhiye. Jo status samajh nahi aaye, unka matlab “jawab nahi aaya” ho toh history sahi hai; woh jawab hon toh nahi.',
+      behind:
+        'faisla nahi hua. Isko pass mat samajhiye. Saare adds ke baad bhi aakhri reads alag-alag hain: pata nahi peeche wala replica baad mein barabar aaya ya nahi.',
+      unanswered:
+        'faisla nahi hua. Isko pass mat samajhiye. Kisi operation ka aisa jawab nahi hai jo jaancha ja sake.',
+      unsettled:
+        'faisla nahi hua. Isko pass mat samajhiye. Aakhri add ke baad history mein koi read nahi hai.',
+      budget: 'faisla nahi hua. Isko pass mat samajhiye. Khoj apni limit tak pahunch gayi.',
+      merges:
+        'faisla nahi hua. Isko pass mat samajhiye. Yeh CRDT hai: iske replicas writes ko merge karte hain, aur linearizability ki guarantee nahi hai.',
+      undecided:
+        'faisla nahi hua. Isko pass mat samajhiye. Kuch values ek se zyada baar likhi gayi, isliye read se pata nahi chalta ki usne kaun sa write dekha.',
+    },
+    assumed: (p) => `File mein initial value nahi hai; woh ${p.value} maani gayi.`,
+    anomalies: {
+      'thin-air': 'aisi value dikhi jo kisi ne likhi nahi',
+      'duplicate-elements': 'list mein ek cheez do baar',
+      'incompatible-order': 'ek hi list do order mein',
+      G1a: 'fail hui transaction ki value dikhi (dirty read)',
+      G1b: 'aisi value dikhi jisko usi transaction ne badal diya tha (intermediate read)',
+      'dirty-update': 'fail hue write ke upar doosra write commit ho gaya',
+      'future-read': 'aisi value dikhi jo baad mein likhi gayi',
+      internal: 'ek transaction ki apni baatein mel nahi khaati',
+      G0: 'do writes, dono ek-doosre se pehle (write cycle)',
+      G1c: 'har transaction ne doosri ka likha dekh liya (circular information flow)',
+      'lost-update': 'ek hi value se shuru hue do updates, dono ko ek-doosre ka pata nahi',
+      'G-single': 'ek read ko woh write nahi dikha jo dikhna chahiye tha (read skew)',
+      'G-nonadjacent': 'reads ka cycle, jismein har read se ek write chhoota',
+      'G2-item':
+        'transactions ka cycle, jismein har transaction ko agli ka likha nahi dikha (write skew)',
+    },
+    counted: {
+      '': '',
+      '-process': ', agar har client ka session order gina jaye',
+      '-realtime': ', agar real-time order gina jaye',
+    },
+    anomaly: (p) => `${p.name}${p.n === '1' ? '' : ` (${p.n} baar)`}: ${p.means}.`,
+    isolation: {
+      'strict-serializable': 'strict serializability',
+      'strong-session-serializable': 'strong session serializability',
+      serializable: 'serializability',
+      'snapshot-isolation': 'snapshot isolation',
+      'read-committed': 'read committed',
+      'read-uncommitted': 'read uncommitted',
+    },
+    isolationMeans: {
+      'strict-serializable': 'real-time order mein, ek ke baad ek',
+      'strong-session-serializable': 'ek ke baad ek, har client ke apne order mein',
+      serializable: 'jaise ek ke baad ek',
+      'snapshot-isolation': 'har koi ek hi snapshot se padhta hai, koi update nahi khota',
+      'read-committed': 'fail hui ya adhoori cheez kisi ko nahi dikhti',
+      'read-uncommitted': 'koi dirty write nahi hota',
+    },
+    holds: (p) =>
+      `History ${p.model} par khari utarti hai (${p.means}), lekin ${p.next} par nahi (${p.nextMeans}).`,
+    holdsUnproven: (p) =>
+      `History ${p.next} par khari nahi utarti (${p.nextMeans}). ${p.model} (${p.means}) ke khilaaf kuch nahi mila.`,
+    holdsNone: 'History kisi isolation level par khari nahi utarti, read uncommitted par bhi nahi.',
+    levels: { rc: 'read committed', ra: 'read atomic', cc: 'causal' },
+    level: {
+      ok: (p) => `${p.level} sahi hai`,
+      violated: (p) => `${p.level} ka violation hai`,
+      unknown: (p) => `${p.level} ka faisla nahi hua`,
+    },
+    all: (p) =>
+      `sahi: ${p.ok}, violation wali: ${p.violated}, bina faisle ya jaanch ke: ${p.unknown}, padhi nahi ja saki: ${p.broken}`,
+  },
+  operation: {
+    is: (p) =>
+      `${p.name}: process ${p.process} ka ${p.what}, ${p.to === null ? `event ${p.from} se aage` : `event ${p.from} se ${p.to} tak`}.`,
+    ofSession: (p) => `${p.name}: session ${p.process} ka ${p.what}.`,
+    refused: 'mana kiya',
+    unanswered: 'jawab nahi aaya',
+  },
+  explanation: {
+    contradiction: (p) =>
+      `${p.a} ko ${p.b} ke baad aana hoga, kyunki ${p.after}; par ${p.a} ko ${p.b} se pehle bhi aana hoga, kyunki ${p.before}.`,
+    because: {
+      'real-time': (p) => `${p.to} shuru hone se pehle ${p.from} khatam ho chuka tha`,
+      'reads-from': (p) => `${p.to} ne wahi dekha jo ${p.from} ne likha tha`,
+      session: (p) => `ek hi client ne pehle ${p.from} kiya, phir ${p.to}`,
+      overwrite: (p) => `${p.from} ko tab tak ${p.to} ka likha nahi dikha tha`,
+      update: (p) => `${p.to} wahan se aage badha jahan ${p.from} ne chhoda tha`,
+    },
+    replaced: (p) =>
+      `${p.from} ne abhi bhi wahi dekha jo ${p.writer} ne likha tha, ${p.to} ke badalne se pehle`,
+    missed: (p) =>
+      `${p.reader} ko ${p.from} dikhna chahiye tha, phir bhi usne wahi padha jo ${p.to} ne likha tha`,
+    flaws: {
+      'no-subset-sum': (p) =>
+        `Tab tak ke adds mein se koi bhi chuniye, unka total ${p.a} ka jawab nahi banta.`,
+      'unexpected-element': (p) => `${p.a} mein ${p.value} dikha, jo kisi ne joda hi nahi tha.`,
+      'diverged-element': (p) =>
+        `${p.a} final read hai aur usmein ${p.value} nahi hai, jo uske shuru hone se pehle set mein tha.`,
+      'unexpected-sum': (p) =>
+        `Tab tak jo joda gaya, uske kisi hisse se ${p.a} ka jawab nahi banta; limit ${p.value} hai.`,
+      'diverged-sum': (p) =>
+        `${p.a} final read hai aur total se nahi milta; sabse kareeb ka sahi jawab ${p.value} hai.`,
+      'thin-air': (p) => `${p.a} ne aisi value dekhi jo kisi ne likhi hi nahi thi.`,
+      intermediate: (p) =>
+        `${p.a} ne woh value dekhi jisko likhne wale ne usi transaction mein badal diya tha.`,
+      own: (p) => `${p.a} ne apna hi likha hua nahi dekha.`,
+      refused: (p) => `${p.a} ne woh dekha jo ${p.b} likhta, par ${p.b} ko mana kar diya gaya tha.`,
+      unproven: (p) =>
+        `${p.a} khatam hone tak ek order tha, uske baad koi nahi. Wajah batane mein bahut zyada operations lagenge.`,
+      several: (p) => `${p.a} ne ek hi key par jo padha aur likha, woh aapas mein mel nahi khata.`,
+      duplicate: (p) => `${p.a} ko ek list mein wahi cheez do baar dikhi.`,
+      disorder: (p) =>
+        `${p.a} aur ${p.b} ko wahi list do alag order mein dikhi. Ek se doosri ban nahi sakti.`,
+      future: (p) => `${p.a} ne woh dekha jo usne khud baad mein likha.`,
+    },
+    alone: (p) => `${p.a} khatam hone tak jo kuch hua, usmein uska jawab kahin nahi baithta.`,
+    together: (p) =>
+      `${p.all}: inke jawab kisi order mein nahi baithte; agar kisi ek ko hata dein, toh order mil jaata hai.`,
+    fine: (p) => `${p.a} ka sahi jawab ho sakta tha: ${p.values}.`,
+    and: 'aur',
+    or: 'ya',
+  },
+};

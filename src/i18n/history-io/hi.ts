@@ -1,0 +1,237 @@
+import type { RecordMessages } from './en.ts';
+
+export const hi: RecordMessages = {
+  line: (p) => `लाइन ${p.line}`,
+  event: (p) => `इवेंट ${p.event}`,
+  where: (p) => (p.event === null ? `लाइन ${p.line}` : `लाइन ${p.line}, इवेंट ${p.event}`),
+  problems: {
+    'unknown-format':
+      'ऐसी हिस्ट्री हम नहीं पढ़ सकते। तीन फ़ॉर्मैट चलते हैं: JSON lines, Jepsen का EDN, और Jepsen रन का लॉग।',
+    'no-history': 'इसमें एक भी ऑपरेशन नहीं है।',
+    'no-beginning': (p) =>
+      `${p.model} के लिए शुरुआती बैलेंस पता होने चाहिए, और पैसा चलने से पहले किसी ने उन्हें पढ़ा नहीं। उन्हें "init" में लिखिए, जैसे {"asha": 500}।`,
+    'not-json': (p) => `“${p.text}” JSON नहीं है। हर लाइन में एक पूरी हिस्ट्री या एक इवेंट होना चाहिए।`,
+    'breaks-off': 'टेक्स्ट यहीं टूट जाता है। फ़ाइल अधूरी है: उसे दोबारा कॉपी कीजिए।',
+    spread:
+      'यह JSON कई लाइनों में फैला है और पूरा नहीं है। फिर से कॉपी कीजिए, या हर हिस्ट्री एक ही लाइन में लिखिए, जैसे “jq -c .” करता है।',
+    unclosed: (p) =>
+      `यहाँ ${p.opener} खुलता है और कहीं बंद नहीं होता। फ़ाइल अधूरी है, या बंद करने वाला ब्रैकेट छूट गया।`,
+    unopened: (p) => `यहाँ ${p.closer} कुछ बंद नहीं करता। उसे हटाइए, या जो खुलना था वह जोड़िए।`,
+    mismatched: (p) =>
+      `${p.closer} से ${p.since} का ${p.opener} बंद नहीं होता। दोनों में से एक ग़लत है, या बीच में कोई ब्रैकेट छूटा है।`,
+    'not-edn': (p) => `${p.text} EDN नहीं है। टेक्स्ट कोट्स में लिखा जाता है, और ख़ाली को nil लिखते हैं।`,
+    'odd-map': (p) => `${p.field} की वैल्यू नहीं है। { } में हर नाम के साथ एक वैल्यू चाहिए।`,
+    twice: (p) => `${p.field} एक ही { } में दो बार है। जो सही है वही रखिए।`,
+    'too-deep': (p) =>
+      `लिस्ट के अंदर लिस्ट, ${p.limit} से भी गहरी। किसी हिस्ट्री को इतना नहीं चाहिए: शायद बंद करने वाला ब्रैकेट छूट गया।`,
+    'too-long': (p) =>
+      `यह ${p.limit} अक्षरों से भी लंबा चलता है। हिस्ट्री को keys के हिसाब से बाँटिए, या देखिए कि कहीं लाइन ब्रेक, कोट या ब्रैकेट तो नहीं छूटा।`,
+    'too-many': (p) =>
+      `इस हिस्ट्री में ${p.limit} से ज़्यादा इवेंट हैं। उसे keys के हिसाब से बाँटिए, या छोटा रन रिकॉर्ड कीजिए।`,
+    'not-a-history':
+      'यह न हिस्ट्री है, न इवेंट। हिस्ट्री में "events" या "sessions" होते हैं, इवेंट में "process", "type", "f" और "value"।',
+    'not-an-event': (p) =>
+      `${p.text} इवेंट नहीं है। इवेंट ऐसा होता है: [process, type, f, value] या {process, type, f, value}।`,
+    'not-a-log-line': (p) =>
+      `${p.text} इवेंट नहीं है। इवेंट ऐसा होता है: “0 :invoke :read nil”। दूसरी तरह की लाइनें हटा दीजिए; अगर यह लाइन ख़राब हो, तो ठीक कीजिए।`,
+    missing: (p) => `इवेंट में ${p.field} नहीं है। उसे जोड़िए।`,
+    'wrong-type': (p) => `${p.field} ${p.expected} होना चाहिए, ${p.found} नहीं।`,
+    'unknown-model': (p) => `${p.model} नाम का कोई मॉडल नहीं है। इनमें से चुनिए: ${p.known}।`,
+    'unknown-operation': (p) =>
+      `${p.model} में ${p.f} नाम का ऑपरेशन नहीं होता, सिर्फ़ ${p.known}। सही मॉडल बताइए, या ऑपरेशन का नाम बदलिए।`,
+    unsuited: (p) => `${p.f} के साथ यहाँ ${p.expected} चाहिए, ${p.found} नहीं।`,
+    'not-causal': (p) =>
+      `Causal consistency सिर्फ़ register के लिए जाँची जा सकती है, ${p.model} के लिए नहीं।`,
+    busy: (p) =>
+      `प्रोसेस ${p.process} का पिछला ऑपरेशन (${p.since}) अभी खुला है और वह नया शुरू करता है। पिछले का नतीजा लिखिए, या साथ-साथ चलने वाले हर क्लाइंट को अपना प्रोसेस दीजिए।`,
+    gone: (p) =>
+      `प्रोसेस ${p.process} उस ऑपरेशन के बाद भी चलता रहता है जिसका नतीजा किसी को नहीं पता (${p.since})। वह ऑपरेशन अब भी लागू हो सकता है: क्लाइंट को आगे नए प्रोसेस के नाम से चलाइए।`,
+    'completes-nothing': (p) =>
+      `प्रोसेस ${p.process} को “${p.type}” मिला, पर उसने कुछ माँगा ही नहीं था। उसका invoke छूट गया है।`,
+    'other-operation': (p) =>
+      `प्रोसेस ${p.process} ने ${p.asked} माँगा (${p.since}) और जवाब ${p.answered} का मिला। दोनों में से एक लाइन ग़लत है या छूटी है।`,
+    'operation-number': (p) =>
+      `Porcupine के उदाहरण में ऑपरेशन ${p.number} का मतलब ${p.f} है, पर यह वैसा नहीं दिखता। नंबरों की जगह "get", "put" या "append" लिखिए।`,
+    'unsuited-status':
+      'यह स्टेटस इस ऑपरेशन पर नहीं बैठता। ErrVersion उस put का जवाब है जिसमें Version हो; ErrNoKey get का, या उस put का जिसका Version 0 से बड़ा हो।',
+    'returns-first':
+      'Return का समय Call से पहले है। समय ठीक कीजिए, या अगर जवाब आया ही न हो, तो null लिखिए।',
+    unpaired: (p) =>
+      `Id ${p.id} का पहले एक call और फिर एक return होना चाहिए। कोई इवेंट छूटा है, दो बार है, या ग़लत जगह है।`,
+  },
+  warning: (p) => `ध्यान दें: ${p.text}`,
+  warnings: {
+    'absent-after-read':
+      'एक ऑपरेशन key न मिलने से फ़ेल हुआ, जबकि एक read उस key की वैल्यू दिखा चुका था। फ़ेल हुए ऑपरेशन जाँचे नहीं जाते, इसलिए कोई खोया हुआ write छिप सकता है।',
+    'initial-rejected': (p) =>
+      `${p.what} उस key पर लिखे जाने से पहले ही दिख गया। इसे violation माना गया, क्योंकि key का पहला read nil था या यह वैल्यू किसी दूसरी key पर लिखी गई थी। अगर यही शुरुआती वैल्यू है, तो --init से दीजिए।`,
+    'initial-of-other-key': (p) =>
+      `${p.what} को शुरुआती वैल्यू माना गया, पर यह वैल्यू पहले दूसरी key पर लिखी जा चुकी थी। हो सकता है स्टोर ने एक key की वैल्यू दूसरी में दिखा दी हो: जाँचने के लिए शुरुआती वैल्यू --init से दीजिए।`,
+    'final-reads-differ':
+      'आख़िरी read अलग-अलग हैं। वजह बिना जवाब वाले add हो सकते हैं, पर replica एक जैसे नहीं दिखे।',
+    'unread-field': (p) =>
+      `फ़ील्ड ${p.field} समझ नहीं आई, इसलिए छोड़ दी गई। अगर उससे ऑपरेशन का मतलब बदलता हो, तो फ़ैसला ग़लत हो सकता है।`,
+    'unread-status': (p) =>
+      `स्टेटस “${p.status}” समझ नहीं आया। ऐसे ऑपरेशन बिना जवाब के माने गए, जिससे कोई violation छिप सकता है।`,
+    'numbered-operations':
+      'ऑपरेशन के नाम की जगह नंबर हैं। Porcupine के उदाहरण की तरह 0 को get, 1 को put और 2 को append माना गया; पक्का करने के लिए नाम लिखिए।',
+    'other-value': (p) =>
+      `${p.f} ${p.asked} के जवाब में ${p.answered} आया। जाँच सिर्फ़ उसकी हुई जो माँगा गया था।`,
+    'absent-after-write':
+      'एक ऑपरेशन key न मिलने से फ़ेल हुआ, जबकि उस key का write पक्का हो चुका था। फ़ेल हुए ऑपरेशन जाँचे नहीं जाते, इसलिए कोई lost write छिप सकता है।',
+    'no-invocations': 'हिस्ट्री में invoke नहीं हैं। हर प्रोसेस का अपना क्रम जाँचा गया, real-time order नहीं।',
+    'unknown-balances':
+      'पहले read के दौरान इतने ट्रांसफ़र चल रहे थे कि शुरुआती बैलेंस पता नहीं चलते, इसलिए वह read सही माना गया। अगर उसे भी जाँचना हो, तो बैलेंस --init से दीजिए।',
+    'no-answers': 'किसी ऑपरेशन का जवाब नहीं है, इसलिए कुछ परखा नहीं गया।',
+    'no-reads': 'किसी read का जवाब नहीं आया, इसलिए बहुत कम परखा गया।',
+    'nil-reads':
+      'Jepsen की तरह nil वाले read बिना जवाब के माने गए। अगर nil का मतलब है कि key नहीं थी, तो वे stale read हो सकते हैं: --model cas-register से जाँचिए।',
+    unchecked: (p) => `पक्के हुए जिन add के बाद कोई final read नहीं है, वे जाँचे नहीं गए: ${p.n}।`,
+    'not-registers': (p) =>
+      `जिन ऑपरेशन पर कोई checker लागू नहीं होता: ${p.n}। वे violation नहीं गिने जाते, और उनसे कुछ साबित भी नहीं होता।`,
+    behind: (p) =>
+      `इन प्रोसेस का पिछला read अभी stale था: ${p.processes}। सिर्फ़ दूसरे प्रोसेस के बाद वाले read को final माना गया; final read पर :final? true लिखिए।`,
+  },
+  expected: {
+    name: 'नाम या नंबर',
+    text: 'टेक्स्ट',
+    type: 'invoke, ok, fail या info',
+    kind: 'false या "call", true या "return"',
+    list: 'लिस्ट',
+    step: '["w" या "r", key, value]',
+    pair: 'दो वैल्यू, [पुरानी, नई],',
+    number: 'नंबर',
+    steps: '["read" या "write", key, value] की लिस्ट',
+    appends: '["append", key, value] या ["r", key, list] की लिस्ट',
+    lists: 'एक लिस्ट, या नाम से लिस्टें',
+    transfer: '{from, to, amount}',
+    balances: 'हर खाते का बैलेंस, उसके नाम के साथ,',
+    keyed: 'बाक़ी सब की तरह [key, value]',
+  },
+  judged: {
+    history: (p) => `${p.id} (${p.model}, ${p.operations} ऑपरेशन): ${p.verdict}`,
+    transactions: (p) => `${p.id}: ${p.levels}`,
+    ok: (p) => `${p.property} है: एक ही क्रम में हर जवाब सही बैठता है।`,
+    violated: (p) => `${p.property} नहीं है: ${p.at} पर violation है।`,
+    violatedSomewhere: (p) => `${p.property} नहीं है। पहला violation किस इवेंट पर है, यह तय नहीं हुआ।`,
+    causal: 'causally consistent है: किसी ने असर उसकी वजह के बिना नहीं देखा।',
+    unchecked: 'linearizability की जाँच नहीं हुई: CRDT और पेमेंट register नहीं हैं।',
+    converged: 'replica converge करते हैं: जो पक्का हुआ, वह final read में दिखता है।',
+    diverged: (p) => `replica converge नहीं करते; यह ${p.at} में दिखता है।`,
+    converges: (p) =>
+      `इसके replica converge ज़रूर करते हैं। अगर सिस्टम सिर्फ़ eventual consistency की guarantee देता हो, जैसे Maelstrom के वर्कलोड में, तो इसे ${p.model} मानकर जाँचिए (--model ${p.model})।`,
+    unknown: {
+      ambiguous:
+        'फ़ैसला नहीं हुआ। इसे पास मत समझिए। जो स्टेटस समझ नहीं आए, उनका मतलब “जवाब नहीं आया” हो तो हिस्ट्री सही है; वे जवाब हों तो नहीं।',
+      behind:
+        'फ़ैसला नहीं हुआ। इसे पास मत समझिए। सब कुछ जुड़ जाने के बाद भी आख़िरी read अलग-अलग हैं: पता नहीं पीछे वाला replica बाद में बराबर आया या नहीं।',
+      unanswered: 'फ़ैसला नहीं हुआ। इसे पास मत समझिए। किसी ऑपरेशन का ऐसा जवाब नहीं है जो जाँचा जा सके।',
+      unsettled: 'फ़ैसला नहीं हुआ। इसे पास मत समझिए। आख़िरी बार जोड़ने के बाद हिस्ट्री में कोई read नहीं है।',
+      budget: 'फ़ैसला नहीं हुआ। इसे पास मत समझिए। खोज अपनी हद तक पहुँच गई।',
+      merges:
+        'फ़ैसला नहीं हुआ। इसे पास मत समझिए। यह CRDT है: इसके replica हर write को मर्ज करते हैं, और linearizability की guarantee नहीं है।',
+      undecided:
+        'फ़ैसला नहीं हुआ। इसे पास मत समझिए। कुछ वैल्यू एक से ज़्यादा बार लिखी गईं, इसलिए read से पता नहीं चलता कि उसने कौन-सा write देखा।',
+    },
+    assumed: (p) => `फ़ाइल में शुरुआती वैल्यू नहीं है; वह ${p.value} मानी गई।`,
+    anomalies: {
+      'thin-air': 'ऐसी वैल्यू दिखी जो किसी ने लिखी नहीं',
+      'duplicate-elements': 'लिस्ट में एक चीज़ दो बार',
+      'incompatible-order': 'एक ही लिस्ट दो क्रम में',
+      G1a: 'फ़ेल हुई ट्रांज़ैक्शन की वैल्यू दिखी (dirty read)',
+      G1b: 'ऐसी वैल्यू दिखी जिसे उसी ट्रांज़ैक्शन ने बदल दिया था (intermediate read)',
+      'dirty-update': 'फ़ेल हुए write के ऊपर दूसरा write commit हो गया',
+      'future-read': 'ऐसी वैल्यू दिखी जो बाद में लिखी गई',
+      internal: 'एक ट्रांज़ैक्शन की अपनी बातें मेल नहीं खातीं',
+      G0: 'दो write, दोनों एक-दूसरे से पहले (write cycle)',
+      G1c: 'हर ट्रांज़ैक्शन ने दूसरी का लिखा देख लिया (circular information flow)',
+      'lost-update': 'एक ही वैल्यू से शुरू हुए दो अपडेट, दोनों को एक-दूसरे का पता नहीं',
+      'G-single': 'एक read को वह write नहीं दिखा जो दिखना चाहिए था (read skew)',
+      'G-nonadjacent': 'read का cycle, जिसमें हर read से एक write छूटा',
+      'G2-item': 'ट्रांज़ैक्शन का cycle, जिसमें हर ट्रांज़ैक्शन को अगली का लिखा नहीं दिखा (write skew)',
+    },
+    counted: {
+      '': '',
+      '-process': ', अगर हर क्लाइंट का session order गिना जाए',
+      '-realtime': ', अगर real-time order गिना जाए',
+    },
+    anomaly: (p) => `${p.name}${p.n === '1' ? '' : ` (${p.n} बार)`}: ${p.means}।`,
+    isolation: {
+      'strict-serializable': 'strict serializability',
+      'strong-session-serializable': 'strong session serializability',
+      serializable: 'serializability',
+      'snapshot-isolation': 'snapshot isolation',
+      'read-committed': 'read committed',
+      'read-uncommitted': 'read uncommitted',
+    },
+    isolationMeans: {
+      'strict-serializable': 'real-time order में, एक के बाद एक',
+      'strong-session-serializable': 'एक के बाद एक, हर क्लाइंट के अपने क्रम में',
+      serializable: 'जैसे एक के बाद एक',
+      'snapshot-isolation': 'हर कोई एक ही snapshot से पढ़ता है, कोई अपडेट नहीं खोता',
+      'read-committed': 'फ़ेल हुई या अधूरी चीज़ किसी को नहीं दिखती',
+      'read-uncommitted': 'कोई dirty write नहीं होता',
+    },
+    holds: (p) =>
+      `हिस्ट्री ${p.model} पर खरी उतरती है (${p.means}), लेकिन ${p.next} पर नहीं (${p.nextMeans})।`,
+    holdsUnproven: (p) =>
+      `हिस्ट्री ${p.next} पर खरी नहीं उतरती (${p.nextMeans})। ${p.model} (${p.means}) के ख़िलाफ़ कुछ नहीं मिला।`,
+    holdsNone: 'हिस्ट्री किसी isolation level पर खरी नहीं उतरती, read uncommitted पर भी नहीं।',
+    levels: { rc: 'read committed', ra: 'read atomic', cc: 'causal' },
+    level: {
+      ok: (p) => `${p.level} सही है`,
+      violated: (p) => `${p.level} का violation है`,
+      unknown: (p) => `${p.level} का फ़ैसला नहीं हुआ`,
+    },
+    all: (p) =>
+      `सही: ${p.ok}, violation वाली: ${p.violated}, बिना फ़ैसले या जाँच के: ${p.unknown}, पढ़ी नहीं जा सकी: ${p.broken}`,
+  },
+  operation: {
+    is: (p) =>
+      `${p.name}: प्रोसेस ${p.process} का ${p.what}, ${p.to === null ? `इवेंट ${p.from} से आगे` : `इवेंट ${p.from} से ${p.to} तक`}।`,
+    ofSession: (p) => `${p.name}: सेशन ${p.process} का ${p.what}।`,
+    refused: 'मना किया',
+    unanswered: 'जवाब नहीं आया',
+  },
+  explanation: {
+    contradiction: (p) =>
+      `${p.a} को ${p.b} के बाद आना होगा, क्योंकि ${p.after}; पर ${p.a} को ${p.b} से पहले भी आना होगा, क्योंकि ${p.before}।`,
+    because: {
+      'real-time': (p) => `${p.to} शुरू होने से पहले ${p.from} ख़त्म हो चुका था`,
+      'reads-from': (p) => `${p.to} ने वही देखा जो ${p.from} ने लिखा था`,
+      session: (p) => `एक ही क्लाइंट ने पहले ${p.from} किया, फिर ${p.to}`,
+      overwrite: (p) => `${p.from} को तब तक ${p.to} का लिखा नहीं दिखा था`,
+      update: (p) => `${p.to} वहाँ से आगे बढ़ा जहाँ ${p.from} ने छोड़ा था`,
+    },
+    replaced: (p) => `${p.from} ने अब भी वही देखा जो ${p.writer} ने लिखा था, ${p.to} के बदलने से पहले`,
+    missed: (p) =>
+      `${p.reader} को ${p.from} दिखना चाहिए था, फिर भी उसने वही पढ़ा जो ${p.to} ने लिखा था`,
+    flaws: {
+      'no-subset-sum': (p) =>
+        `तब तक जोड़ी गई संख्याओं में से कोई भी चुनिए, उनका जोड़ ${p.a} का जवाब नहीं बनता।`,
+      'unexpected-element': (p) => `${p.a} में ${p.value} दिखा, जो किसी ने जोड़ा ही नहीं था।`,
+      'diverged-element': (p) =>
+        `${p.a} final read है और उसमें ${p.value} नहीं है, जो उसके शुरू होने से पहले सेट में था।`,
+      'unexpected-sum': (p) =>
+        `तब तक जो जोड़ा गया, उसके किसी हिस्से से ${p.a} का जवाब नहीं बनता; हद ${p.value} है।`,
+      'diverged-sum': (p) =>
+        `${p.a} final read है और कुल जोड़ से नहीं मिलता; सबसे पास का सही जवाब ${p.value} है।`,
+      'thin-air': (p) => `${p.a} ने ऐसी वैल्यू देखी जो किसी ने लिखी ही नहीं थी।`,
+      intermediate: (p) => `${p.a} ने वह वैल्यू देखी जिसे लिखने वाले ने उसी ट्रांज़ैक्शन में बदल दिया था।`,
+      own: (p) => `${p.a} ने अपना ही लिखा हुआ नहीं देखा।`,
+      refused: (p) => `${p.a} ने वह देखा जो ${p.b} लिखता, पर ${p.b} को मना कर दिया गया था।`,
+      unproven: (p) =>
+        `${p.a} ख़त्म होने तक एक क्रम था, उसके बाद कोई नहीं। वजह बताने में बहुत ज़्यादा ऑपरेशन लगेंगे।`,
+      several: (p) => `${p.a} ने एक ही key पर जो पढ़ा और लिखा, वह आपस में मेल नहीं खाता।`,
+      duplicate: (p) => `${p.a} को एक लिस्ट में वही चीज़ दो बार दिखी।`,
+      disorder: (p) => `${p.a} और ${p.b} को वही लिस्ट दो अलग क्रम में दिखी। एक से दूसरी बन नहीं सकती।`,
+      future: (p) => `${p.a} ने वह देखा जो उसने ख़ुद बाद में लिखा।`,
+    },
+    alone: (p) => `${p.a} ख़त्म होने तक जो कुछ हुआ, उसमें उसका जवाब कहीं नहीं बैठता।`,
+    together: (p) =>
+      `${p.all}: इनके जवाब किसी क्रम में नहीं बैठते; अगर किसी एक को हटा दें, तो क्रम मिल जाता है।`,
+    fine: (p) => `${p.a} का सही जवाब हो सकता था: ${p.values}।`,
+    and: 'और',
+    or: 'या',
+  },
+};

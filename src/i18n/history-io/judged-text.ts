@@ -1,0 +1,101 @@
+/** Describes the result of checking an imported history. */
+import { count } from '../format.ts';
+import type { RecordMessages } from './en.ts';
+
+type Verdict = 'ok' | 'violated' | 'unknown';
+type Level = keyof RecordMessages['judged']['levels'];
+
+export interface JudgedHistoryLike {
+  readonly judgement: {
+    readonly model: string;
+    readonly verdict: Verdict;
+    readonly firstBad: number | null;
+  };
+  readonly why: keyof RecordMessages['judged']['unknown'] | null;
+  /** The violation's line number, or null unless each event is on its own line. */
+  readonly badLine: number | null;
+}
+
+/** True if the model is checked for convergence rather than for a valid order. */
+export const isEventualModelName = (model: string): boolean => model.startsWith('eventual-');
+
+/** Returns the property that a model is checked for. The term is English in every language. */
+function propertyOf(model: string): string {
+  if (model === 'causal') return 'causally consistent';
+  return model === 'list-append' || model === 'rw-register'
+    ? 'strictly serializable'
+    : 'linearizable';
+}
+
+export function verdictText(words: RecordMessages, judged: JudgedHistoryLike): string {
+  const { judgement, why, badLine } = judged;
+  const say = words.judged;
+  if (why !== null) return say.unknown[why];
+  if (judgement.model === 'unchecked') return say.unchecked;
+  if (isEventualModelName(judgement.model)) {
+    const { firstBad } = judgement;
+    return firstBad === null
+      ? say.converged
+      : say.diverged({ at: placeText(words, firstBad, badLine) });
+  }
+  const property = propertyOf(judgement.model);
+  if (judgement.verdict === 'ok')
+    return judgement.model === 'causal' ? say.causal : say.ok({ property });
+  if (judgement.firstBad === null) return say.violatedSomewhere({ property });
+  return say.violated({ property, at: placeText(words, judgement.firstBad, badLine) });
+}
+
+/** Names an event, with its line number if it has one. */
+export function placeText(words: RecordMessages, event: number, line: number | null): string {
+  const said = words.event({ event: String(event) });
+  return line === null ? said : `${said} (${words.line({ line: String(line) })})`;
+}
+
+/** Lists each isolation level with its verdict, weakest first. */
+export function levelsText(
+  { judged: say }: RecordMessages,
+  verdicts: Readonly<Record<Level, Verdict>>,
+): string {
+  const levels = Object.entries(say.levels) as [Level, string][];
+  return levels.map(([id, level]) => say.level[verdicts[id]]({ level })).join(', ');
+}
+
+export interface IsolationLike {
+  readonly verdict: Verdict;
+  readonly anomalies: readonly { readonly name: string; readonly count: number }[];
+  /** The strongest isolation level that holds. Undefined if that cannot be determined. */
+  readonly holds?: keyof RecordMessages['judged']['isolation'] | null;
+  readonly isUnproven?: true;
+}
+
+/** Names each transaction anomaly found, and the strongest isolation level that still holds. */
+export function isolationSentences(
+  { judged: say }: RecordMessages,
+  { verdict, anomalies, holds, isUnproven }: IsolationLike,
+): string[] {
+  if (verdict !== 'violated') return [];
+  return [
+    ...anomalies.map(({ name, count: n }) => {
+      const [, kind = name, counted = ''] = /^(.*?)(-process|-realtime)?$/.exec(name) ?? [];
+      const means = say.anomalies[kind as keyof typeof say.anomalies];
+      const order = say.counted[counted as keyof typeof say.counted];
+      return say.anomaly({ name, means: `${means}${order}`, n: count(n) });
+    }),
+    ...(holds === undefined ? [] : [holdsText(say, holds, isUnproven)]),
+  ];
+}
+
+type Says = RecordMessages['judged'];
+
+/** Describes the level that holds. Levels are ordered strongest first; each implies the next. */
+function holdsText(say: Says, holds: keyof Says['isolation'] | null, isUnproven = false): string {
+  const levels = Object.keys(say.isolation) as (keyof Says['isolation'])[];
+  const next = holds && levels[levels.indexOf(holds) - 1];
+  if (!holds || !next) return say.holdsNone;
+  return say[isUnproven ? 'holdsUnproven' : 'holds']({
+    model: say.isolation[holds],
+    means: say.isolationMeans[holds],
+    next: say.isolation[next],
+    nextMeans: say.isolationMeans[next],
+  });
+}

@@ -1,0 +1,81 @@
+/** Messages for the model card's comparison of our defaults with those of the upstream systems. */
+import { count, duration, span } from '../../format.ts';
+
+export const asShipped = {
+  title: 'Compared with the original systems',
+  lead: 'Some of our defaults differ from those that etcd, Cassandra or Amazon’s Dynamo ship with. That can make a mode look better than it is.',
+  /** Labels for switching to the upstream defaults, switching back, and the resulting state. */
+  set: 'As shipped',
+  back: 'Ours again',
+  replays: 'Replays the same interventions.',
+  on: 'As shipped is on: the run uses the originals’ defaults.',
+  none: 'In this mode nothing differs.',
+  kept: (p: { names: string }) => `This system sets some itself, and keeps them: ${p.names}.`,
+  what: 'What',
+  ours: 'Ours',
+  shipped: 'As shipped',
+  /** Heading of the column whose settings are in effect. */
+  now: (p: { name: string }) => `${p.name}, now`,
+  whose: { etcd: 'etcd', cassandra: 'Cassandra', dynamo: 'Dynamo' },
+  /** Marks an upstream behaviour that no setting can reproduce. */
+  toldOnly: 'not run here',
+  flatters: {
+    this: 'Ours flatter this mode',
+    others: 'Ours flatter the other modes',
+    nobody: 'Ours flatter nobody',
+  },
+  names: {
+    election: 'Election timeout; heartbeat',
+    reads: 'Who serves a read',
+    snapshots: 'Log entries before a snapshot',
+    leaderless: 'A request while there is no leader',
+    votes: 'A vote request while the leader is heard',
+    disk: 'A leader whose disk stalls',
+    clock: 'A slow coordinator’s timestamp',
+    copies: 'N; R; W',
+    coordinator: 'Who coordinates',
+    fanout: 'A read goes to',
+    detector: 'Failure detector timeout',
+    speculation: 'Speculative retry of a slow read after',
+    log: 'fsync of an acknowledged write',
+    stamp: 'Whose clock timestamps a write',
+    trees: 'Anti-entropy',
+    hints: 'Hinted handoff',
+    retries: 'A retried write',
+  },
+  values: {
+    election: (p: { min: number; max: number; beat: number }) =>
+      `${span(p.min, p.max)}; ${duration(p.beat)}`,
+    reads: {
+      'read-index': 'the leader',
+      lease: 'the leader, under a lease',
+      follower: 'the replica asked',
+      local: 'the replica asked, at once',
+    },
+    snapshots: (p: { after: number }) => count(p.after),
+    leaderless: {
+      refused: (p: { time: number }) => `refused after ${duration(p.time)}`,
+      waits: (p: { time: number }) => `waits up to ${duration(p.time)}`,
+    },
+    votes: { heeded: 'raises the term', ignored: 'ignored' },
+    disk: { stays: 'stays', replaced: 'is replaced' },
+    clock: { raised: 'above what it holds', bare: 'its clock alone' },
+    copies: (p: { n: number; read: number; write: number }) => `${p.n}; ${p.read}; ${p.write}`,
+    coordinator: { any: 'any replica', member: 'a replica of the key' },
+    fanout: {
+      quorum: 'just R replicas',
+      all: 'all N replicas',
+      'random-quorum': 'R random replicas',
+    },
+    log: (p: { after: number }) => (p.after === 0 ? 'at once' : `within ${duration(p.after)}`),
+    stamp: { coordinator: 'the coordinator’s', client: 'the client’s' },
+    trees: (p: { every: number }) => (p.every === 0 ? 'manually' : `every ${duration(p.every)}`),
+    hints: {
+      return: (p: { every: number }) => `once it is back; again after ${duration(p.every)}`,
+      interval: (p: { every: number }) => `every ${duration(p.every)}`,
+    },
+    retries: { ours: 'applied once', shipped: 'applied again' },
+  },
+};
+
+export type AsShippedWords = typeof asShipped;

@@ -1,0 +1,16 @@
+/** Messages for the event log, replica inspector and model card. */
+import { asShipped } from './as-shipped.ts';
+import type { ValueKind } from '../../datatypes/record.ts';
+import { about as feedAbout } from './feed.ts';
+import { inspector } from './inspector.ts';
+import { modelCard } from './model-card.ts';
+
+export const about = (name: ValueKind) => ({
+  asShipped,
+  feed: feedAbout(name),
+  inspector,
+  modelCard,
+});
+export const en = about('rupees');
+
+export type InsideMessages = typeof en;

@@ -1,0 +1,223 @@
+import { count, fineMoment } from '../../format.ts';
+import type { FeedWords } from '../en/feed.ts';
+import { lostCause } from '../lost-cause/hi.ts';
+import { valueNouns, money } from '../../datatypes/hi.ts';
+import type { ValueKind } from '../../datatypes/record.ts';
+import type { ValueNounsHi } from '../../datatypes/hi.ts';
+
+const written = (it: ValueNounsHi): FeedWords => ({
+  lostCause,
+  title: 'Event log',
+  views: { label: 'कैसे देखना है', feed: 'Event log', 'space-time': 'Space-time diagram' },
+  means: 'सबसे नया ऊपर, स्क्रीन वाले पल तक। उस पल पर जाने के लिए लाइन दबाइए। देखने से कुछ नहीं बदलता।',
+  onScreen: 'स्क्रीन पर',
+  backTo: (p) => `${fineMoment(p.at)} पर वापस`,
+  newer: (p) => `${count(p.n)} नए इवेंट दिखाइए`,
+  none: 'अभी कुछ नहीं हुआ।',
+  noneOf: 'इस तरह का अब तक कुछ नहीं।',
+  letGo: (p) => `पुराने इवेंट हटा दिए गए; सबसे नए ${count(p.kept)} रखे हैं।`,
+  times: (p) => `${count(p.n)} बार`,
+  until: (p) => `${fineMoment(p.to)} तक`,
+  place: 'जगह',
+  everywhere: 'सब जगह',
+  show: 'क्या दिखाना है',
+  kinds: {
+    votes: 'Elections',
+    copies: 'Replication',
+    answers: 'जवाब',
+    repairs: 'रिपेयर',
+    faults: 'Faults',
+    verdicts: 'फ़ैसले',
+  },
+  whose: {
+    pay: (p) => `${p.name} का ${it.deed('pay', p.amount)}`,
+    check: (p) => `${p.name} का read`,
+    add: (p) => `${p.name} का ${it.deed('add', p.amount)}`,
+    write: (p) =>
+      it === money
+        ? `${p.name} की ${it.sum(p.amount)} की entry`
+        : `${p.name} का ${it.deed('write', p.amount)}`,
+    crowd: 'बैकग्राउंड क्लाइंट की रिक्वेस्ट',
+    noOp: 'अपने term की no-op entry',
+    brought: 'एक replica की पिछले mode वाली वैल्यू',
+    initial: `शुरुआती ${it.state}`,
+    unnamed: 'एक रिक्वेस्ट',
+  },
+  says: {
+    'became-pre-candidate': (p) => `${p.places} को leader से कोई ख़बर नहीं मिली, इसलिए PreVote शुरू हुआ।`,
+    'became-candidate': (p) => `${p.place} candidate बनकर वोट माँगता है (term ${p.term})।`,
+    'became-leader': (p) =>
+      `${p.place} ${p.of} में से ${p.votes} वोट पाकर leader बना (term ${p.term})।`,
+    'stepped-down': {
+      'higher-term': (p) => `${p.place} अब leader नहीं: नया term शुरू हो गया।`,
+      'lost-majority': (p) => `${p.place} अब leader नहीं: majority से संपर्क टूट गया।`,
+      removed: (p) => `${p.place} अब leader नहीं: वह voting member नहीं रहा।`,
+    },
+    'lost-leader': (p) =>
+      `Election timeout: ${p.places} को leader, ${p.other}, से कोई ख़बर नहीं मिली।`,
+    'granted-vote': (p) =>
+      `${p.places} ${p.other} को वोट ${p.many ? 'देते हैं' : 'देता है'} (term ${p.term})।`,
+    'refused-vote': {
+      'old-term': (p) =>
+        `${p.places} ${p.other} को वोट नहीं ${p.many ? 'देते' : 'देता'}: वह term बीत चुका।`,
+      'already-voted': (p) =>
+        `${p.places} ${p.other} को वोट नहीं ${p.many ? 'देते' : 'देता'}: इस term का वोट पहले ही दिया जा चुका है।`,
+      'log-behind': (p) =>
+        `${p.places} ${p.other} को वोट नहीं ${p.many ? 'देते' : 'देता'}: candidate का log पीछे है।`,
+      'hears-leader': (p) =>
+        `${p.places} ${p.other} को वोट नहीं ${p.many ? 'देते' : 'देता'}: leader से ख़बर मिल रही है।`,
+    },
+    appended: (p) => `${p.place} log entry ${p.index} जोड़ता है: ${p.what}।`,
+    'changed-members': (p) =>
+      p.joint
+        ? `${p.place} joint consensus से membership बदलना शुरू करता है। नए member: ${p.others} (log entry ${p.index})।`
+        : `${p.place} नई membership लिखता है: ${p.others} (log entry ${p.index})।`,
+    committed: (p) => `Log entry ${p.index} majority के पास है, इसलिए ${p.place} उसे commit करता है।`,
+    'refused-entries': {
+      'old-term': (p) => `${p.place} ऐसे leader की entry नहीं लेता जिसका term बीत चुका।`,
+      gap: (p) => `${p.place} के पास ${p.index} तक की log entry पूरी नहीं हैं, इसलिए वह उन्हें माँगता है।`,
+      conflict: (p) => `${p.place} बताता है कि उसकी log entry ${p.index} leader की entry से अलग है।`,
+    },
+    truncated: (p) =>
+      p.from === p.to
+        ? `${p.place} अपनी log entry ${p.from} हटा देता है: leader की entry अलग है।`
+        : `${p.place} अपनी log entry ${p.from} से ${p.to} हटा देता है: leader की entry अलग हैं।`,
+    compacted: (p) => `${p.place} ${p.index} से पहले की entry की जगह एक snapshot रखता है।`,
+    'sent-snapshot': (p) =>
+      `${p.other} को जो entry चाहिए, वे ${p.place} के पास अब नहीं: वह entry ${p.index} तक का snapshot भेजता है।`,
+    'installed-snapshot': (p) =>
+      `${p.place} entry ${p.index} तक सब कुछ leader के snapshot से ले लेता है।`,
+    'read-index': (p) =>
+      `ReadIndex: ${p.place} जवाब देने से पहले पक्का करता है कि वह अब भी leader है: ${p.what} (entry ${p.index} तक)।`,
+    'leased-read': (p) =>
+      `Lease read: ${p.place} बिना पूछे जवाब देता है, क्योंकि अभी कोई और leader चुना नहीं जा सकता: ${p.what} (log entry ${p.index} तक)।`,
+    'follower-read': (p) =>
+      `Follower read: ${p.place} ख़ुद जवाब देता है: ${p.what}। Leader ने log entry ${p.index} तक कन्फ़र्म किया है।`,
+    'local-read': (p) =>
+      `Local read: ${p.place} किसी से पूछे बिना, log entry ${p.index} से जवाब देता है: ${p.what}। जवाब stale हो सकता है।`,
+    forwarded: (p) => `${p.place} अपने leader, ${p.other}, को भेजता है: ${p.what}।`,
+    gathering: (p) =>
+      `${p.place} को leader का पता नहीं, इसलिए सबसे पूछता है: ${p.of} में से ${p.have} replica तक पहुँच है, majority के लिए ${p.need} चाहिए।`,
+    refused: {
+      noLeader: (p) => `${p.place} ने मना किया: ${p.what}। कोई leader नहीं मिला।`,
+      other: (p) => `${p.place} ने मना किया: ${p.what}।`,
+    },
+    'duplicate-answered': (p) =>
+      `${p.place} यह पहले ही लागू कर चुका है, इसलिए retry को वही जवाब देता है: ${p.what}।`,
+    calls: {
+      acts: {
+        take: 'पैसे काटिए',
+        give: 'पैसे जमा कीजिए',
+        'hold-to-take': 'prepare: पैसे होल्ड कीजिए',
+        'hold-to-give': 'prepare: तैयार रहिए',
+        settle: 'commit कीजिए',
+        undo: 'rollback कीजिए',
+        other: 'अपना हिस्सा कीजिए',
+      },
+      asks: (p) => `${p.place} ${p.other} से कहता है, “${p.act}”: ${p.what}।`,
+      again: (p) =>
+        `${p.place} उसी idempotency key के साथ ${p.other} से फिर कहता है, “${p.act}”: ${p.what}।`,
+      yes: (p) => `${p.place} को ${p.other} से हाँ मिली: ${p.what}।`,
+      no: (p) => `${p.place} को ${p.other} से ना मिली: ${p.what}।`,
+      silent: (p) => `${p.place} को ${p.other} से जवाब नहीं मिला, इसलिए नतीजा पता नहीं: ${p.what}।`,
+      breaker: {
+        open: (p) => `Circuit breaker open: ${p.place} ${p.other} वाली हर रिक्वेस्ट मना करता है।`,
+        'half-open': (p) =>
+          `Circuit breaker half-open: ${p.place} एक रिक्वेस्ट से ${p.other} को आज़माता है।`,
+        closed: (p) =>
+          `Circuit breaker closed: ${p.other} ने जवाब दिया, ${p.place} फिर सब रिक्वेस्ट लेता है।`,
+      },
+    },
+    coordinated: {
+      read: (p) => `Coordinator ${p.place} ${p.others} से उनका वर्ज़न माँगता है: ${p.what}।`,
+      readAlone: (p) => `Coordinator ${p.place} सिर्फ़ अपना लोकल वर्ज़न पढ़ता है: ${p.what}।`,
+      write: (p) => `Coordinator ${p.place} ${p.others} को write भेजता है: ${p.what}।`,
+      writeAlone: (p) =>
+        `Coordinator ${p.place} write सिर्फ़ अपने पास रखता है, क्योंकि कोई और replica चालू नहीं दिखता: ${p.what}।`,
+    },
+    unavailable: (p) =>
+      `Quorum नहीं है: ${p.place} को ${p.need} चालू replica चाहिए, पर गिनती ${p.have} है। मना किया: ${p.what}।`,
+    acknowledged: {
+      others: (p) => `${p.place} का quorum पूरा हुआ (${p.others}): ${p.what}।`,
+      alone: (p) => `${p.place} को किसी और replica की ज़रूरत नहीं: ${p.what}।`,
+    },
+    'timed-out': (p) =>
+      `${p.place} पर quorum के इंतज़ार में timeout हुआ (मिले जवाब: ${p.answered}): ${p.what}।`,
+    'hint-stored': (p) => `${p.place} ${p.others} के लिए hint रखता है: ${p.what}।`,
+    'hint-handed-off': (p) =>
+      `Hinted handoff: ${p.place} ${p.other} को ${count(p.notes)} hint सौंपता है।`,
+    'no-hint': (p) =>
+      `${p.place} ${p.others} के लिए hint नहीं रखता, क्योंकि hint window बीत चुकी है: ${p.what}।`,
+    'read-repaired': (p) =>
+      `Read repair: ${p.place} को stale वर्ज़न मिला, इसलिए ${p.others} को नया वर्ज़न भेजता है: ${p.what}।`,
+    superseded: (p) => `${p.places} पर last write wins। रखा: ${p.kept}। हटाया: ${p.dropped}।`,
+    'anti-entropy-round': (p) =>
+      `Anti-entropy: ${p.places} दूसरे replica से Merkle tree ${p.many ? 'मिलाते हैं' : 'मिलाता है'}।`,
+    'anti-entropy-found-difference': (p) =>
+      `Anti-entropy: ${p.place} और ${p.other} की ${count(p.records)} key में फ़र्क़ है। दोनों एक-दूसरे को अपने वर्ज़न भेजते हैं।`,
+    suspected: (p) => `${p.place} को ${p.others} से heartbeat नहीं मिला, इसलिए उन्हें बंद मान लिया।`,
+    'alive-again': (p) => `${p.place} को ${p.others} से फिर ख़बर मिली।`,
+    cut: (p) => `केबल कटी: ${p.cables}।`,
+    healed: (p) => `केबल रिपेयर हुई: ${p.cables}।`,
+    switched: (p) => `Mode बदलकर ${p.rule} हुआ।`,
+    died: {
+      cut: (p) => `${p.message}: कटी केबल पर गुम (${p.cables})।`,
+      loss: (p) => `${p.message}: रास्ते में गुम।`,
+      resent: (p) => `${p.message}: रास्ते में गुम, दोबारा भेजना होगा।`,
+      down: (p) => `${p.message}: ${p.other} बंद मिला।`,
+      overload: (p) => `${p.message}: ${p.other} ने मना किया, क्योंकि queue भरी थी।`,
+      block: (p) => `${p.message}: एकतरफ़ा partition में गुम।`,
+      switch: (p) => `${p.message}: पहुँचने में देर हुई, mode बदल चुका था।`,
+    },
+    touched: {
+      drop: (p) => `${p.message}: intervention से ड्रॉप किया गया।`,
+      double: (p) => `${p.message}: intervention से दो बार भेजा गया।`,
+      hold: (p) => `${p.message}: intervention से रोका गया।`,
+      release: (p) => `${p.message}: रोक हटी।`,
+    },
+    messages: {
+      request: (p) => `रिक्वेस्ट, ${p.what}`,
+      copy: (p) => `Replication, ${p.what}`,
+      vote: (p) => `Probe, ${p.what}`,
+      answer: (p) => `जवाब, ${p.what}`,
+      beat: (p) => `Heartbeat, ${p.what}`,
+      repair: (p) => `रिपेयर, ${p.what}`,
+    },
+    background: {
+      request: 'एक रिक्वेस्ट',
+      copy: 'Replication का मैसेज',
+      vote: 'वोट की रिक्वेस्ट',
+      answer: 'एक जवाब',
+      beat: 'एक heartbeat',
+      repair: 'रिपेयर का मैसेज',
+    },
+    crashed: (p) =>
+      p.lost === 0
+        ? `${p.place} क्रैश हुआ। मेमोरी मिट गई, डिस्क बची है।`
+        : `${p.place} fsync से पहले क्रैश हुआ। जो नए रिकॉर्ड डिस्क तक नहीं पहुँचे: ${count(p.lost)}।`,
+    restarted: (p) => `${p.place} फिर चालू हुआ; डेटा डिस्क से रिकवर हुआ।`,
+    invoked: {
+      pay: (p) => `${p.name} की रिक्वेस्ट, ${p.place} पर: ${it.deed('pay', p.amount)}।`,
+      check: (p) =>
+        `${p.name} का read, ${p.place} पर: ${it === money ? 'बैलेंस कितना' : 'अभी क्या'} है?`,
+      add: (p) => `${p.name} की रिक्वेस्ट, ${p.place} पर: ${it.deed('add', p.amount)}।`,
+      write: (p) =>
+        `${p.name} की रिक्वेस्ट, ${p.place} पर: ${it === money ? `${it.sum(p.amount)} लिखना` : it.deed('write', p.amount)}।`,
+      crowdPays: (p) => `क्लाइंट की रिक्वेस्ट, ${p.place} पर: ${it.one}।`,
+      crowdChecks: (p) =>
+        `क्लाइंट का read, ${p.place} पर: ${it === money ? 'बैलेंस कितना' : 'अभी क्या'} है?`,
+    },
+    answered: {
+      told: (p) => `${p.name} को बताया गया: ${p.told}।`,
+      nothing: (p) => `${p.name} की रिक्वेस्ट timeout हुई: काम हुआ या नहीं, पता नहीं।`,
+      crowd: (p) => `${p.place} के क्लाइंट को बताया गया: ${p.told}।`,
+      crowdNothing: (p) => `${p.place} के क्लाइंट की रिक्वेस्ट timeout हुईं।`,
+    },
+    'write-lost': (p) =>
+      `Lost write: ${p.name} का ${it.deed('pay', p.amount)} कन्फ़र्म हुआ था, पर अब किसी replica के पास नहीं है। ${p.cause}`,
+    reunited: 'सारे replica converge हो गए।',
+  },
+});
+
+export const about = (name: ValueKind): FeedWords => written(valueNouns[name]);
+export const feed = about('rupees');

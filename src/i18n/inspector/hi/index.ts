@@ -1,0 +1,14 @@
+import type { InsideMessages } from '../en/index.ts';
+import type { ValueKind } from '../../datatypes/record.ts';
+import { asShipped } from './as-shipped.ts';
+import { about as feedAbout } from './feed.ts';
+import { inspector } from './inspector.ts';
+import { modelCard } from './model-card.ts';
+
+export const about = (name: ValueKind): InsideMessages => ({
+  asShipped,
+  feed: feedAbout(name),
+  inspector,
+  modelCard,
+});
+export const hi = about('rupees');

@@ -1,0 +1,6 @@
+/** Bundles all lesson-related messages into one lazy chunk. */
+import { en as card } from '../card/en.ts';
+import { figures, en as lessons } from '../lessons/en.ts';
+import { en as around } from './en.ts';
+
+export const all = { ...around, ...card, lessons, figures };

@@ -1,0 +1,238 @@
+/** Messages for the lesson UI, its readings and lesson authoring. */
+interface Named {
+  readonly name: string;
+}
+
+/** Each reading's label and explanation. `name` is the client, site or invariant that it measures. */
+const readings = {
+  says: [(p: Named) => `${p.name}’s payment`, 'What the phone was told of its last payment.'],
+  sees: [(p: Named) => `${p.name} sees`, 'What the phone’s last check returned.'],
+  told: [
+    (p: Named) => `Confirmed to ${p.name}`,
+    'All payments for which this phone was told: Paid.',
+  ],
+  taken: [
+    (p: Named) => `Taken for ${p.name}`,
+    'This phone’s payments that are in the newest balance, confirmed or not.',
+  ],
+  waitedMs: [(p: Named) => `${p.name} waited`, 'From the tap to the answer, for the last payment.'],
+  shows: [(p: Named) => `${p.name} shows`, 'The value that this replica shows on the map.'],
+  missed: [
+    (p: Named) => `Updates that ${p.name} lacks`,
+    'Writes that were requested after the one it shows.',
+  ],
+  answered: [
+    (p: Named) => `Availability in ${p.name}`,
+    'Share of the requests made there since the last cut that got an answer.',
+  ],
+  sold: [(p: Named) => `Sold in ${p.name}`, 'The sum of all that was confirmed there.'],
+  largestSide: [
+    () => 'Replicas on the largest side',
+    'Working replicas that still reach each other.',
+  ],
+  deciding: [
+    () => 'Replicas that can answer',
+    'Working replicas that reach the quorum their mode needs.',
+  ],
+  contradictions: [
+    () => 'Answers in violations',
+    'Answers that no single order of operations explains.',
+  ],
+  stale: [() => 'Stale reads', 'Reads that missed a write which was already confirmed.'],
+  oldestMs: [() => 'Stalest read', 'The longest that a value had been stale when it was read.'],
+  lost: [() => 'Lost writes', 'Confirmed writes that no replica has any more.'],
+  lostToClock: [
+    () => 'Lost to clock skew',
+    'Confirmed writes replaced by an earlier one, whose clock ran ahead.',
+  ],
+  agree: [() => 'Replicas agree', 'Whether all working replicas hold the same value.'],
+  paid: [() => 'Payments confirmed', 'Payments of all phones that were told: Paid.'],
+  waiting: [() => 'Phones still waiting', 'Taps that have no answer yet.'],
+  placesSelling: [() => 'Places that sell', 'Places where at least one sale was confirmed.'],
+  oversold: [() => 'Sold beyond the stock', 'What was confirmed beyond all there was.'],
+  'write.p50Ms': [
+    () => 'Write latency (p50)',
+    'The median time from tap to answer, of all confirmed payments.',
+  ],
+  'read.p50Ms': [
+    () => 'Read latency (p50)',
+    'The median time from tap to answer, of all answered reads.',
+  ],
+  dearerMs: [() => 'Extra write latency', 'This run’s p50, less the p50 of the run before.'],
+  faultless: [
+    () => 'Answers that keep C and A',
+    'Of all six pairs of answers, those that are consistent and available in both worlds.',
+  ],
+  broken: [
+    (p: Named) => `Invariant “${p.name}” broken`,
+    'How often this run broke a condition that must always hold.',
+  ],
+} satisfies Record<string, readonly [(p: Named) => string, string]>;
+
+export const en = {
+  readings: readings as Record<keyof typeof readings, readonly [(p: Named) => string, string]>,
+  before: (p: { reading: string }) => `${p.reading} (run before)`,
+  values: {
+    yes: 'yes',
+    no: 'no',
+    none: 'nothing',
+    atLeast: (p: { value: string }) => `at least ${p.value}`,
+    atMost: (p: { value: string }) => `at most ${p.value}`,
+    or: 'or',
+  },
+  deeds: {
+    cut: 'Cut the cables',
+    cutOff: (p: Named) => `Cut off: ${p.name}`,
+    cutOne: (p: Named) => `Cut: ${p.name}`,
+    pays: (p: { name: string; amount: string }) => `${p.name}: pay ${p.amount}`,
+    bothPay: 'Both pay',
+    checks: (p: Named) => `${p.name}: check`,
+    crash: (p: Named) => `Stop ${p.name}`,
+    restart: (p: Named) => `Start ${p.name}`,
+    block: 'Block one way',
+    ahead: (p: Named) => `${p.name}: clock ahead`,
+    move: (p: { name: string; place: string }) => `${p.name} to ${p.place}`,
+    other: 'Go on',
+  },
+  lesson: {
+    untitled: 'Lesson',
+    back: 'Back',
+    parts: { see: 'See', bet: 'Bet', do: 'Do', say: 'Say' },
+    where: (p: { n: number; of: number }) => `${p.n} of ${p.of}`,
+    leave: 'Leave lesson',
+    skip: 'Skip ahead',
+    skipTask: 'Skip',
+    next: 'Next lesson',
+    toCard: 'The card',
+    finish: 'Finish',
+    led: 'The lesson leads here. Go on with the button below.',
+    sayIt: 'Say it aloud:',
+    otherwise: 'This run came out otherwise.',
+    refused: 'This lesson cannot be played.',
+    notOne: (p: { step: number; right: number }) =>
+      `Step ${p.step}: exactly one option of a bet must be right. Right in this run: ${p.right}.`,
+    failed: 'It could not be run on this device.',
+    later: (p: { n: number }) => `Step ${p.n}, after the bet`,
+    stepLink: 'Link to this step',
+    solutionLink: 'Link to my solution',
+    solutionMeans: 'Whoever opens it sees it played and judged again.',
+  },
+  bet: {
+    justShow: 'Just show me',
+    show: 'Show the result',
+    youSaid: 'You said',
+    runSays: 'The run says',
+    right: 'You were right',
+    marking: 'Reading the run …',
+    seeds: (p: { same: number; runs: number }) =>
+      `The same in ${p.same} of ${p.runs} runs with other delays.`,
+  },
+  task: {
+    yours: 'Your turn.',
+    scan: 'Solve it on your phone',
+    goal: (p: { wanted: string }) => `goal: ${p.wanted}`,
+    met: 'Met',
+    open: 'Not met',
+    solved: 'Solved.',
+    hint: 'Hint',
+    again: 'Start again',
+    means: 'What the numbers mean',
+    hands: (p: { n: number; of: number }) => `Actions: ${p.n} of at most ${p.of}`,
+    notFree: 'This task does not allow that change. Undo it, or start again.',
+    tooMany: 'That is too many actions. Undo some, or start again.',
+    tryAll: (p: { n: number }) => `Try all ${p.n}`,
+    allSettings: 'All settings',
+    tried: (p: { n: number; solve: number }) =>
+      p.solve === 0
+        ? `${p.n} settings tried, none reaches the goal.`
+        : `${p.n} settings tried. The goal is reached by ${p.solve}.`,
+    cells: 'A mark for each line of the goal. Press a setting to see its run.',
+  },
+  desk: {
+    tells: (p: { place: string; name: string }) => `${p.place} tells ${p.name}`,
+    refuses: 'Refuses',
+    pays: (p: Named) => `If ${p.name} pays`,
+    paysNot: (p: Named) => `If ${p.name} does not`,
+    sound: 'Consistent and available.',
+    onMap: 'On the map',
+    showIt: 'Play this world',
+    lostC: 'Consistency is lost: no order explains that balance.',
+    lostA: (p: { names: string }) => `Availability is lost: a replica refused ${p.names}.`,
+    tried: (p: { n: number; of: number }) => `Tried: ${p.n} of ${p.of}.`,
+    none: 'None keeps both C and A.',
+  },
+  menu: {
+    title: 'Learn',
+    start: 'Start here, 10 minutes',
+    startMeans: 'Three lessons: see it, bet on it, do it yourself',
+    all: 'All lessons',
+    hops: 'The introduction, one press at a time',
+    file: 'Open a lesson file',
+    notALesson: 'This file is no lesson.',
+    finished: 'Finished',
+    finishedOf: (p: { n: number; of: number }) => `${p.n} of ${p.of} finished`,
+  },
+  recap: {
+    title: 'Recap',
+    lead: 'You can now explain CAP. Say each of these aloud:',
+    points: [
+      [
+        'Network partition',
+        'Replicas cannot reach each other. One that is cut off must refuse, or answer alone.',
+      ],
+      [
+        'CP',
+        'Only a majority answers. Every answer is linearizable, but the minority loses availability.',
+      ],
+      [
+        'AP',
+        'Every replica answers. Reads can be stale, and last write wins can lose a confirmed payment.',
+      ],
+      [
+        'CRDT',
+        'Data that merges, such as likes, loses no update under AP. So choose for each kind of data.',
+      ],
+    ],
+    interview: 'Try the interview questions',
+  },
+  maker: {
+    title: 'Make one from this run',
+    means: 'Your cuts and taps become a lesson that you share as a link',
+    empty:
+      'Actions become the steps, and there are none yet. Add some here, or close this and use the map.',
+    inLesson: 'Leave the lesson first: then the run is yours to build on.',
+    add: 'Add an action',
+    removeLast: 'Remove the last action',
+    name: 'Title',
+    lead: 'Write a sentence under each action. An action without one plays with the one before it.',
+    sentence: 'What you say here',
+    askBefore: 'Ask before this',
+    about: 'The question is about',
+    question: 'Your question (optional)',
+    options: 'The options are this run’s answer, and what other modes and partitions would give.',
+    isRight: (p: { option: string }) => `${p.option}: right in this run`,
+    why: 'Why it is right (optional)',
+    reply: (p: { option: string }) => `Your reply to “${p.option}” (optional)`,
+    task: 'Set a task',
+    taskSays: 'The task, in your words',
+    taskMeans: 'Readers begin with a fresh run. Yours, as it stands now, must reach the goal.',
+    number: (p: { n: number }) => `Goal ${p.n}`,
+    noNumber: 'None',
+    compare: 'Must be',
+    compares: { '>=': 'at least', '<=': 'at most', is: 'exactly' },
+    value: 'Value',
+    now: (p: { value: string }) => `In your run: ${p.value}`,
+    unsolved: 'You can share the task once your own run reaches its goal.',
+    solvedAtStart: 'This goal holds before the reader does anything. Choose another.',
+    nothing: '“Nothing” also holds before anybody has asked. Choose another goal.',
+    closing: 'The sentence to take home (optional)',
+    share: 'Share the lesson',
+    tryIt: 'Try it',
+    save: 'Save as a file',
+    tooMany: (p: { steps: number; acts: number }) =>
+      `A lesson holds ${p.steps} steps at most, and a step ${p.acts} actions.`,
+    tooLong: 'It is too long for a link. Send the file; Learn opens it.',
+  },
+};
+
+export type LessonUiMessages = typeof en;

@@ -1,0 +1,360 @@
+import { plural } from '../grammar/en.ts';
+import type { FigureMessages, LessonMessages } from './en.ts';
+
+export const hiLatn: LessonMessages = {
+  refuse: {
+    title: 'CP: sahi jawab, warna mana',
+    aim: 'Replica, majority, network partition',
+    five: 'Paanchon data centres mein ek-ek replica hai: data ki ek copy. CP mein majority, yaani teen, ki haan chahiye. Asha se payment karwaiye.',
+    agreed:
+      'Writes ka order leader replica tay karta hai, majority ki haan lekar. Isliye jawab linearizable hain, jaise ek hi copy ho: CAP ka C, consistency.',
+    cutOff:
+      'Do cables kat gayi. Yeh network partition hai, CAP ka P: replicas chalu hain, par jude nahi. Ravi ka replica, Andheri, akela hai.',
+    reach: 'CP: payment ko majority chahiye',
+    bothTry: 'Pehle Ravi ka payment, phir Asha ka. Paise dono ke liye kaafi hain.',
+    whoIsPaid: 'Kiska payment hoga?',
+    nobody: 'Kisi ka nahi: network kata hai',
+    ashaOnly: 'Sirf Asha ka',
+    both: 'Dono ka',
+    aSide:
+      'Chaar replicas ke paas ab bhi majority hai. Partition se chhoti side rukti hai, poora system nahi.',
+    twoYeses:
+      'Andheri majority tak nahi pahunch sakta. Agar woh haan keh de, toh wahi paisa dono taraf kharch ho sakta hai.',
+    noSide:
+      'Aapki baari: cables aise kaatiye ki kisi side ke paas teen replicas ki majority na bache.',
+    twoCuts: 'Do sides mein se ek ke paas hamesha majority hogi. Teen sides banaiye.',
+    afterwards:
+      'Partition mein CP linearizable rehta hai: jo majority tak na pahunche, usko mana karta hai. Agar majority kahin nahi, toh sabko mana karta hai.',
+  },
+  always: {
+    title: 'AP: jawab zaroor',
+    aim: 'Split brain, last write wins, aur CA kyun nahi hota',
+    otherRule:
+      'AP mode mein har chalu replica apni jaankari se jawab deta hai. Yahi CAP ka A hai, availability. South ko alag kijiye.',
+    bothPay:
+      'Wallet mein ₹500 hain. South mein Asha ka ₹400 ka payment hai, North mein Ravi ka ₹300 ka.',
+    bothPaid:
+      'Dono ko Paid dikha: ₹500 mein se ₹700 kharch. Yeh split brain hai: partition ki dono sides ek doosre se bekhabar writes leti hain.',
+    splitBrain: 'Split brain: dono taraf alag write',
+    lastWrite: 'Last write wins: pehla write kho gaya',
+    repaired: 'South mein ₹100 dikh raha hai, North mein ₹200. Ab cables repair hongi.',
+    whatIsLeft: 'Wallet mein kya bachega?',
+    minus200: 'Minus ₹200: dono katenge',
+    rs100: '₹100: pehla payment jeetega',
+    rs200: '₹200',
+    error: 'Replicas error denge',
+    noList:
+      'Replica sirf balance rakhta hai, payments ki list nahi. Last write wins: sabse naye timestamp wala balance bachta hai.',
+    noFirst: 'Hota iska ulta hai. Last write wins: sabse naye timestamp wala balance bachta hai.',
+    silently:
+      'Koi error nahi aata. Last write wins: sabse naye timestamp wala balance chupchaap reh jaata hai.',
+    newest:
+      'Isliye nahi ki North bada hai. Last write wins: Ravi wale balance ka timestamp sabse naya hai, toh wahi bachta hai.',
+    loseOne: 'Aapki baari: AP mein ek confirm hua payment gayab karwaiye.',
+    cutPayRepair: 'Cables kaatiye, dono phones se payment kijiye, phir repair kijiye.',
+    withoutCut: 'Ek payment phir gayab karwaiye, is baar bina partition ke.',
+    quickly: 'Jab Asha ka write raaste mein ho, tabhi Ravi ke phone se payment kijiye.',
+    inTransit:
+      'Partition ki zaroorat nahi padi. Replication mein time lagta hai: doosre write ki khabar se pehle dono replicas ne haan keh di.',
+    earlierWins:
+      'Har replica apni ghadi se timestamp lagata hai. South alag hai: aisa kijiye ki pehla payment doosre ko mita de.',
+    clockAhead:
+      'South ki ghadi aage kijiye. Pehle Asha se payment karwaiye, phir Ravi se. Phir repair kijiye.',
+    lookedNewer:
+      'Yeh clock skew hai: ek ghadi aage thi, isliye purane write ko naya timestamp mila, aur wahi bacha.',
+    afterwards:
+      'CA hota hi nahi, kyunki partition roka nahi ja sakta. Kata hua replica ya mana karega (CP), ya galti ka risk lekar jawab dega (AP).',
+  },
+  likes: {
+    title: 'CRDT: merge hone wala data',
+    aim: 'Likes: jahan AP hi sahi hai',
+    threeCities:
+      'Teen sheheron se ek post par likes aayenge. Har sheher mein ek AP replica hai. Teenon ko alag kijiye, aur ginti dekhiye.',
+    short:
+      'Har tap ka jawab mila. Kisi replica ke paas baaki do ke likes nahi hain, par nuksaan kisi ka nahi hua.',
+    repaired:
+      'Likes aane band ho gaye. Har replica ne sirf apne sheher ke likes gine hain. Ab cables repair hongi.',
+    merged: 'CRDT counter: sab sheheron ke likes jud gaye',
+    howManyLost: 'Kitne likes kho jayenge?',
+    twoCities: 'Do sheheron ke saare',
+    sameInstant: 'Thode se: jo ek saath aaye',
+    none: 'Ek bhi nahi',
+    added:
+      'Last write wins mein woh kho jaate. Yeh counter CRDT hai, merge hone wala data: har sheher ki ginti alag rakhkar jodta hai.',
+    noOrder:
+      'Jodne mein order se farak nahi padta. Yeh counter CRDT hai, merge hone wala data: har sheher ki ginti alag rakhkar jodta hai.',
+    keptApart:
+      'Yeh counter CRDT hai, merge hone wala data: har sheher ki ginti alag rakhkar jodta hai. Sab replicas ek hi total par pahunchte hain.',
+    seats:
+      'Teen sheher 90 seats bech rahe hain. Partition mein har sheher saari seats apni maanta hai. Teenon bechein, par koi seat do baar na bike.',
+    how: 'Seats',
+    counter: 'Sabka ek stock',
+    shares: 'Pehle se baanti hui',
+    beforeTheCut: 'Partition mein kisi se pooch nahi sakte. Usse pehle kya tay ho sakta tha?',
+    ownThirty:
+      'Yeh escrow hai: har sheher sirf apni 30 seats bechta hai. Baaki 60 ab bhi dikhti hain, kyunki unki sale ki khabar nahi aayi.',
+    afterwards:
+      'Agar writes merge ho sakein, jaise likes, toh AP aur CRDT lijiye. Seat ek ko hi milegi: stock pehle baantiye, warna mana kijiye.',
+  },
+  boards: {
+    title: 'Stale read: intezaar ya andaaza',
+    aim: 'Replicas ke jawab mel khaakar bhi purane ho sakte hain',
+    line: 'Paanch station boards agli train dikhate hain; har board ek replica hai. Control room Mumbai Central mein hai. Dadar ke north mein line kaatiye.',
+    waits:
+      'CP mein Borivali ka board majority tak nahi pahunchta, isliye rukne ko kehta hai. Availability tooti, par galat jawab nahi mila.',
+    guesses:
+      'AP mein Borivali aakhri suni khabar dikhata hai. Yeh stale read hai: naya write confirm hone ke baad bhi purani value milna.',
+    newest: 'Sabse naya announcement, aur boards',
+    controlOff:
+      'Mode phir CP hai. Is baar line Dadar ke south mein kategi. Control room udhar se announce karta rahega.',
+    whatAtDadar: 'Dadar mein kya dikhega?',
+    rightTime: 'Sahi time: boards ek jaise hain',
+    pleaseWait: 'Rukiye',
+    lastBefore: 'Aakhri suna hua time',
+    lastNews:
+      'Naye announcements mana ho gaye, isliye yeh stale read nahi hai. Jawab linearizable hai, par asli train se peeche.',
+    threeOfFive:
+      'Dadar aur North ke paas majority hai. Woh aakhri confirm hua write dikhate hain; naye writes mana ho gaye.',
+    withAge:
+      'North 20 s se alag hai. Boards ko kya karna tha? Kuch jawab toh milein, par bahut stale nahi.',
+    aBoard: 'Board',
+    wait: 'Ruke',
+    guess: 'Andaaza de',
+    'say-how-old': 'Bataye kitna purana',
+    between: 'Intezaar aur andaaze ke beech bhi ek raasta hai.',
+    thenWaits:
+      'Yeh bounded staleness hai: boards ne ek limit tak, khabar ki umar batakar, jawab diya. Ab dono sides rukne ko kehti hain.',
+    tooOld:
+      'Jawab sabko milta hai, par reads aur stale hote jaate hain, aur kisi ko pata nahi chalta.',
+    afterwards:
+      'Linearizable ka matlab hai jaise ek hi copy ho; sach hona alag baat hai. Agar read stale ho sakta hai, toh uski umar bataiye.',
+  },
+  pending: {
+    title: 'Pending: retry ko idempotency chahiye',
+    aim: 'Timeout na haan hai, na inkaar',
+    tap: 'South mein Asha ka ₹200 ka payment hai. Tap ke 15 ms baad cables kat jaati hain.',
+    notTaken:
+      'Jawab nahi aaya, yaani timeout: Asha ke phone par Pending hai. North mein Ravi ko ₹600 dikhe: paise nahi kate.',
+    later:
+      'Asha ka phir ₹200 ka payment hai, par cables 15 nahi, 40 ms baad katengi. Phone par phir Pending aayega.',
+    twoRuns: 'Pending ek, nateeje do',
+    early: 'Asha ka ₹200 ka payment; 15 ms baad partition',
+    late: 'Asha ka ₹200 ka payment; 40 ms baad partition',
+    whatDoesRaviSee: 'Ravi ko kya dikhega?',
+    rs600: '₹600, pehle ki tarah',
+    rs400: '₹400',
+    nothing: 'Koi jawab nahi',
+    notFailed:
+      'Pending ka matlab “nahi hua” nahi hai. Payment leader tak pahunchkar commit ho gaya; sirf jawab raaste mein khoya.',
+    notPaid: 'Pending ka matlab “der se haan” nahi hai. Yeh payment pahuncha hi nahi.',
+    threeDecide:
+      'Ravi ki side ke paas majority hai, paanch mein se teen replicas: jawab ke liye itna kaafi hai.',
+    twice: 'Aapki baari: ₹200 ke ek hi saamaan ke liye Asha ke paise do baar katwaiye.',
+    again:
+      'Payment BKC pahunchte hi cables kaatiye. Pending aaye, toh repair kijiye. Pending dekhkar aam taur par kya kiya jaata hai?',
+    tooEarly:
+      'Cut jaldi lag gaya: payment pahuncha hi nahi. Phir se kijiye, aur thoda baad mein kaatiye.',
+    justRight:
+      '₹200 kat gaye, aur phone par Pending hai. Repair ke baad wahi kijiye jo sab karte hain: dobara pay.',
+    tooLate:
+      'Jitne paise kate, sab par Paid dikha. Phir se kijiye: payment BKC pahunchte hi cables kaatiye.',
+    afterwards:
+      'Pending matlab shayad ho gaya: naya payment mat kijiye. Retry ke liye idempotency chahiye: ek payment id do baar aaye, toh ek baar gini jaye.',
+  },
+  sunny: {
+    title: 'PACELC: consistency ki keemat',
+    aim: 'Partition na ho, tab bhi: latency ya consistency',
+    noCut:
+      'Aaj koi partition nahi hai. Baarah customers ke payments AP mein chal rahe hain: har replica turant jawab deta hai.',
+    atOnce:
+      'Tap se jawab tak ka time latency hai. Yahan woh {write.p50Ms} hai: paas wale replica tak jaana, aur lautna.',
+    asksFirst:
+      'Ab mode CP hai, jo majority ka intezaar karta hai. Yahan ek cable lagbhag 20 ms leti hai, jaise door ke sheheron mein.',
+    latency: 'Bina partition: payment ki median latency',
+    ap: 'AP: paas wala replica',
+    cp: 'CP: leader aur majority',
+    howLong: 'Ek payment mein kitna time lagega?',
+    asBefore: 'Pehle jitna: kuch toota nahi hai',
+    oneJourney: '10 se 50 ms: ek round trip',
+    more: '50 ms se zyada',
+    thereAndBack: 'Majority se poochne mein aana-jaana lagta hi hai, partition ho ya na ho.',
+    twoJourneys: 'Round trip do lagte hain: pehle leader tak, phir wahan se majority tak.',
+    price: 'Partition nahi, phir bhi consistency se har payment {dearerMs} slow hai.',
+    otherPrice:
+      'AP ki kam latency ki keemat violations hain: aise jawab jo kisi ek order mein nahi baithte. Woh bina partition ke bhi hue.',
+    quicker: 'Aapki baari: CP mein hi Asha ke payment ki latency 50 ms ke andar laiye.',
+    toTheLeader:
+      'Asha ka phone leader ke paas le jaiye, phir payment kijiye. Ek round trip bach jayega.',
+    afterwards:
+      'PACELC: agar Partition ho, toh Availability ya Consistency chuniye. Warna (Else) Latency ya Consistency chuniye. Doosri keemat roz lagti hai.',
+  },
+  quorum: {
+    title: 'Quorum: R aur W aap chuniye',
+    aim: 'Tunable mode se trade-off khisakta hai, khatam nahi hota',
+    wAndR:
+      'Jitne replicas ka jawab zaroori ho, woh quorum hai. Payment N = 5 mein se R replicas padhta, W par likhta hai. South alag kijiye.',
+    threeAndThree: 'W = 3 aur R = 3 hain. Asha ka payment South mein hoga, Ravi ka North mein.',
+    southRefused:
+      'South ke do replicas se quorum nahi bana, isliye Asha ko mana kar diya. North mein teen hain: Ravi ka payment ho gaya.',
+    reachThree: 'Quorum: W = 3 aur R = 3',
+    reachFive: 'Quorum: W = 1 aur R = 5',
+    oneAndFive: 'Partition aur taps wahi hain, par ab W = 1 aur R = 5.',
+    whoCanPay: 'Kiska payment hoga?',
+    everybody: 'Sabka: ek replica kaafi hai',
+    north: 'North ka: wahan majority hai',
+    nobody: 'Kisi ka nahi',
+    readsFirst:
+      'Likhne ke liye ek kaafi hai. Par payment pehle balance padhta hai, yahan paanchon replicas se.',
+    mostNotAll:
+      'Yahan majority kaafi nahi hai. R = 5 ke read quorum ko har replica ka jawab chahiye.',
+    paySouth: 'Aapki baari: W aur R aise rakhiye ki South mein Asha ka payment ho jaye.',
+    w: 'W',
+    r: 'R',
+    twoCopies: 'South kitne replicas tak pahunch sakta hai?',
+    andRight: 'Ab aise W aur R dhoondhiye ki Asha ka payment ho, aur koi violation na ho.',
+    tryAll: 'Kul 25 hi settings hain. Page se sab try karwaiye.',
+    afterwards:
+      'R aur W tay karte hain ki partition mein kisko mana hoga. Agar quorum dono taraf ban jaye, toh split brain hota hai.',
+  },
+  lock: {
+    title: 'R + W > N kaafi nahi',
+    aim: 'Quorum koi lock nahi hai',
+    overlap:
+      'N = 5 replicas hain, W = 3, R = 3. Partition nahi hai. Pehle Asha ka payment hoga, phir Ravi ka balance check.',
+    seesNewest:
+      'R + W > N hai, isliye read aur write quorum mein ek replica hamesha common hai. Ravi ko naya balance mila: {ravi.sees}.',
+    inTurn: 'Baari-baari se: read ko naya write mila',
+    atOnce: '₹400 aur ₹300 ek saath: dono padhte hain, phir likhte hain',
+    sameInstant:
+      'Wallet mein ₹600 hain. Ek hi pal mein Asha ka ₹400 ka payment hai, aur Ravi ka ₹300 ka.',
+    whatTold: 'Dono ko kya jawab milega?',
+    oneDeclined: 'Ek decline hoga: quorums mein overlap hai',
+    bothPaid: 'Dono ka payment hoga',
+    oneWaits: 'Ek ko rukna padega',
+    notWrittenYet:
+      'Overlap wahi dikhata hai jo likha ja chuka ho. Dono ne likhne se pehle ₹600 padhe, aur ₹700 kharch ho gaye.',
+    noLock:
+      'Quorum koi lock nahi hai. Dono ne likhne se pehle ₹600 padhe, aur ₹700 kharch ho gaye.',
+    onlyOne: 'Aapki baari: taps wahi do hain. Mode badaliye, taaki sirf ek payment ho.',
+    oneOrder: 'Kis mode mein ek leader saare payments ko line mein lagata hai?',
+    afterwards:
+      'R + W > N balance nahi bachata: do payments likhne se pehle wahi balance padh sakte hain. Isko consensus ya conditional write rokta hai.',
+  },
+  down: {
+    title: 'Failure detection: band ya kata?',
+    aim: 'Bahar se crash aur partition ek jaise dikhte hain',
+    stops: 'Leader BKC crash ho jaata hai. Ek second baad Asha ka payment aata hai.',
+    goesOn:
+      'Timeout ke baad baaki chaar ne election se naya leader chuna, aur Asha ka payment ho gaya.',
+    deaf: 'Ab one-way partition hai: Nariman Point message bhej sakta hai, par usko koi message nahi milta. Asha ka payment wahin aayega.',
+    refuses:
+      'Usko leader ki heartbeat nahi mili, isliye usne Asha ko mana kar diya: Failed, paise nahi kate.',
+    oneWay: 'One-way partition, dono dishaon mein',
+    cannotHear: 'Pehle: Asha ka replica kisi ko nahi sunta',
+    notHeard: 'Ab: Asha ke replica ko koi nahi sunta',
+    mute: 'Ab ulta: Nariman Point sunta hai, par uski koi nahi sunta. Asha ka payment wahin aayega.',
+    herPhone: 'Asha ke phone par kya aayega?',
+    failed: 'Failed, pehle ki tarah',
+    pending: 'Pending',
+    paid: 'Paid',
+    believes:
+      'Leader sunai deta hai, toh woh payment bhej deta hai. Payment pahunchta nahi: timeout.',
+    noYes: 'Haan majority se aani thi. Baaki replicas tak request pahunchi hi nahi.',
+    stopThem:
+      'Aapki baari: itne replicas band kijiye ki majority na bache. Phir Asha se payment karwaiye.',
+    twoNoHarm:
+      'Do band hone se kuch nahi bigadta. Teen band kijiye, phir Asha se payment karwaiye.',
+    serveBoth: 'Teen replicas band hain. Mode badaliye, taaki dono ka payment ho.',
+    otherRule: 'Ek mode mein replica jawab dene se pehle kisi se nahi poochta.',
+    atAPrice:
+      'Dono ka payment hua. Par agar teenon replicas band nahi, sirf kate hote, toh wahi paisa wahan bhi kharch ho sakta tha: split brain.',
+    afterwards:
+      'Doosra replica band hai, kata hai ya slow, yeh pata nahi chalta. Bas yeh tay ho sakta hai ki kitna rukein, aur phir kya ho.',
+  },
+  beat: {
+    title: 'CAP theorem: harakar dikhaiye',
+    aim: 'Gilbert aur Lynch ka proof, khud try karke',
+    twoMachines:
+      'Do replicas mein ₹500 ka balance hai: ek Mumbai mein, ek Delhi mein. Beech ki cable kaatiye.',
+    shePays:
+      'Pehli duniya: Mumbai mein Asha ka ₹400 ka payment hota hai. Phir Ravi ka phone Delhi se balance poochta hai.',
+    sheDoesNot:
+      'Doosri duniya: Asha ka payment nahi hota. Delhi tak dono mein koi khabar nahi aayi. Uske liye dono indistinguishable hain, bilkul ek jaisi.',
+    worlds: 'Do duniya, jo Delhi ko ek jaisi dikhti hain',
+    first: 'Duniya 1: Asha ne ₹400 diye',
+    second: 'Duniya 2: Asha ne kuch nahi diya',
+    youAnswer:
+      'Ab dono replicas ka jawab aapko dena hai. Delhi ko nahi pata ki yeh kaun si duniya hai.',
+    canYou: 'Kya C aur A dono bach sakte hain?',
+    ifItWaits: 'Haan, agar Delhi repair tak ruke',
+    ifIGuess: 'Haan, agar andaaza sahi lage',
+    no: 'Nahi',
+    asLongAs:
+      'Ho sakta hai partition kabhi khatam na ho. Agar replica rukta hai, toh availability toot jaati hai.',
+    bothWorlds:
+      'Delhi ka jawab dono duniya mein sahi hona chahiye, aur usko nahi dikhta ki yeh kaun si hai.',
+    choose: 'Aapki baari: dono replicas ka jawab chuniye. Checker dono duniya jaanchega.',
+    afterwards:
+      'Agar dono jawab dein, toh Delhi ek duniya mein galat hai: consistency tooti. Agar koi mana kare, toh availability tooti. Yahi CAP theorem hai.',
+  },
+  story: {
+    title: 'Ek wallet mein CAP',
+    aim: 'Intro, teen sawaalon ke saath',
+    wallet:
+      'Ghar ke ek wallet mein ₹500 hain, aur phone do hain. Paanchon data centres mein ek-ek replica hai: data ki ek copy.',
+    southOff:
+      'Mode CP hai: sahi jawab, warna mana. Network partition se South alag hoga: wahan do replicas hain, North mein teen.',
+    whoCanPay: 'Payment ab kahan ho payega?',
+    nobody: 'Kahin nahi',
+    north: 'Sirf North mein',
+    everybody: 'Har jagah',
+    threeGoOn: 'Paanch mein se teen ki majority hai, isliye unka kaam chalta rehta hai.',
+    twoCannot:
+      'Do replicas ki majority nahi banti. Unko pata nahi chal sakta ki baaki teen ne kya tay kiya.',
+    shePays: 'South mein Asha ka ₹400 ka payment hai, aur paise poore hain. Phir Ravi ka ₹300 ka.',
+    reach: 'CP: payment ko majority chahiye',
+    isPaid: 'Kya Asha ka payment hoga?',
+    yes: 'Haan',
+    no: 'Nahi',
+    notGuessed:
+      'Asha ka replica majority tak nahi pahunchta. Consistency bachane ke liye woh availability chhod deta hai.',
+    otherRule:
+      'Partition aur taps wahi, par mode AP hai: jawab zaroor. Dono ko Paid dikha. Har side akele likhti hai: yeh split brain hai.',
+    lastWrite: 'Last write wins: pehla write kho gaya',
+    repaired: 'AP mein ₹500 mein se ₹700 kharch hue. Ab cables repair hongi.',
+    whatIsLeft: 'Kya bachega?',
+    minus200: 'Minus ₹200',
+    rs100: '₹100',
+    rs200: '₹200',
+    receipt:
+      'Last write wins: sabse naya balance bachta hai. Asha ka debit mit gaya, yaani dukaan ya bank ko ₹400 ka nuksaan hua.',
+    afterwards:
+      'Network partition mein ya availability milegi (har request ka jawab), ya consistency (jaise ek hi copy ho). Dono nahi. Yahi CAP hai.',
+  },
+};
+
+export const figures: FigureMessages = {
+  boxes: {
+    payer: (p) => `${p.name} ka phone`,
+    reader: (p) => `${p.name} ka read`,
+    replica: (p) => p.name,
+    read: (p) => `${p.name} ne padha`,
+    wrote: (p) => `${p.name} ne likha`,
+    sent: (p) => `${p.name} se bheja`,
+    site: (p) => p.name,
+    all: () => 'Har replica',
+  },
+  notes: { stale: 'stale', lost: 'kho gaya', kept: 'bacha', refused: 'mana hua', leader: 'leader' },
+  links: { cut: 'kata', out: 'sirf bahar', in: 'sirf andar' },
+  same: 'ek jaisa',
+  replicas: 'Replicas',
+  overlap: 'Quorum overlap',
+  payment: (p) => `${p.name} ne ${p.at} par ${p.amount} diye`,
+  reached: (p) => `${p.name} ki pahunch ${p.have} tak, chahiye ${p.need}`,
+  read: (p) => `${p.name}: read ${p.value}`,
+  wrote: (p) => `${p.name}: write ${p.value}`,
+  violations: (p) => plural(p.n, 'violation', 'violations'),
+  pacelc:
+    'Agar *P*artition: *A*vailability ya *C*onsistency. Warna (*E*lse): *L*atency ya *C*onsistency.',
+  unread: 'Stale value kisi ne padhi nahi, toh violation nahi hua.',
+};

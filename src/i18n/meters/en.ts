@@ -1,0 +1,206 @@
+/** Messages for the meters' detail drawers. */
+import { count, duration, exactMoment, list, moment } from '../format.ts';
+import { lostCause } from '../inspector/lost-cause/en.ts';
+import { valueNouns, money } from '../datatypes/en.ts';
+import type { ValueKind } from '../datatypes/record.ts';
+import type { ValueNounsEn } from '../datatypes/en.ts';
+
+const plural = (n: number, one: string, many: string): string =>
+  `${count(n)} ${n === 1 ? one : many}`;
+
+const written = (it: ValueNounsEn) => ({
+  lostCause,
+  answeredTerm: 'Availability',
+  answeredMeans:
+    'Available means that every request to a running replica gets an answer. “Declined” is an answer; “Failed” and “Pending” are not.',
+  byPlace: (p: { cut: boolean }): string =>
+    p.cut ? 'by place, since the sides last changed' : 'by place, since the start',
+  row: (p: { place: string; answered: number; of: number }) =>
+    `${p.place}: ${count(p.answered)} of ${count(p.of)} answered. Show these operations.`,
+  formal: 'By definition, since the start',
+  definitions: {
+    total: 'Total availability: every running replica answers every request (the A of CAP)',
+    sticky: 'Sticky availability: a client that keeps to one running replica is answered',
+    majority: 'Majority availability: a client that can reach a majority is answered',
+  },
+  holds: (p: { answered: number; of: number }) =>
+    `${count(p.answered)} of ${count(p.of)} answered: ${p.answered === p.of ? 'yes, so far' : 'not each time'}`,
+  /** Label used in the exported totals. */
+  sinceCut: 'since the partition began',
+  inViolations: 'Answers that are part of a violation',
+  notTried: 'not tried yet',
+  fresh: (p: { fresh: number; of: number }) =>
+    `${count(p.fresh)} of ${plural(p.of, 'read', 'reads')} of the last 10 seconds were fresh, not stale.`,
+  sinceAgreed: (p: { since: number; switched: boolean; contradictions: number }) =>
+    `Since ${p.switched ? 'the mode changed' : 'the replicas converged'} at ${moment(p.since)}: ${p.contradictions === 0 ? 'no violation' : plural(p.contradictions, 'violation', 'violations')}.`,
+  show: (p: { n: number }) =>
+    p.n === 1 ? 'Show this operation' : `Show these ${count(p.n)} operations`,
+
+  title: 'Metrics',
+  means: 'Measured from this run, from its start to the moment on screen.',
+
+  latency: 'how long an answer took: half came within p50, 99 of 100 within p99',
+  latencyTerm: 'Latency',
+  kind: 'Operation',
+  check: 'Read',
+  payment: 'Write',
+  many: 'Answered',
+  through: 'Succeeded',
+  declinedToo: (p: { n: number }) =>
+    `${plural(p.n, `${it.one} was`, `${it.many} were`)} declined: an answer as well, but not one of these.`,
+  half: 'p50',
+  most: 'p99',
+  slowest: 'Max',
+  noneYet: 'none yet',
+  slower: (p: { kind: string; from: number }) => `${p.kind}, ${duration(p.from)} or longer`,
+
+  stale: 'reads that returned an old value',
+  staleTerm: 'Stale reads',
+  staleNone: 'None so far.',
+  staleCount: (p: { n: number }) => plural(p.n, 'stale read', 'stale reads'),
+  staleWorst: (p: { behind: number; versions: number }) =>
+    `At worst ${duration(p.behind)} old, and ${plural(p.versions, 'write', 'writes')} behind.`,
+  staleLatest: 'The latest of them',
+  who: 'Who',
+  old: 'How old',
+  versions: 'Writes missed',
+  at: 'Asked at',
+  moment: (p: { at: number }) => exactMoment(p.at),
+
+  apart: 'replicas that differ now',
+  apartTerm: 'Divergence',
+  apartNone: 'None: every running replica holds the newest version of every key.',
+  apartNow: (p: { copies: number; of: number; records: number }) =>
+    `${count(p.copies)} of ${plural(p.of, 'replica is', 'replicas are')} behind, on ${plural(p.records, 'key', 'keys')}.`,
+  apartRow: (p: { record: string; places: string }) => `${p.record}: behind at ${p.places}`,
+  writes: (p: { record: string }) => `${it.many} of ${p.record}`,
+  and: 'and',
+  list: (p: { items: readonly string[] }) => list(p.items, 'and'),
+
+  healed: 'replicas agreeing again after the repair',
+  healedTerm: 'Convergence',
+  noRepair: 'No repair so far.',
+  stillCut: 'The network is still partitioned: convergence is measured from the repair.',
+  notYet: (p: { after: number }) =>
+    `Not yet: repaired ${duration(p.after)} ago, and some replicas still lack writes.`,
+  converged: (p: { took: number; at: number }) =>
+    p.took === 0
+      ? `At the repair, at ${exactMoment(p.at)}, no replica lacked anything.`
+      : `${duration(p.took)} after the repair the replicas had converged, at ${exactMoment(p.at)}.`,
+  look: 'Look at that moment',
+
+  hints: 'writes kept for unreachable replicas, until hinted handoff',
+  hintsTerm: 'Hints',
+  hintsNone: 'None are waiting.',
+  hintRow: (p: { holder: string; owner: string; n: number }) =>
+    `${p.holder} keeps ${plural(p.n, 'hint', 'hints')} for ${p.owner}`,
+  /** Describes a hint that a replica holds after a mode switch, until its peers have the write. */
+  hintOwn: (p: { holder: string }) =>
+    `${p.holder} keeps what it had confirmed until a majority has it`,
+  lookInside: (p: { place: string }) => `Inspect ${p.place}`,
+
+  lost: 'confirmed, then lost',
+  lostTerm: 'Lost writes',
+  lostNone: 'No confirmed write is lost.',
+  lostRow: (p: { who: string; amount: number; at: number }) =>
+    `${it.whose(p)}, confirmed at ${exactMoment(p.at)}.`,
+
+  messages: 'Messages per answer',
+  messagesNone: 'Nobody was answered yet.',
+  messagesAll: (p: { n: number; of: number; each: string }) =>
+    `${p.each} of every kind: ${count(p.n)} messages for ${plural(p.of, 'answer', 'answers')}`,
+  messagesServing: (p: { n: number; each: string }) =>
+    `${p.each} that served a client’s request: ${plural(p.n, 'message', 'messages')}`,
+  messagesRest: 'The rest are heartbeats, votes and repair.',
+
+  sessions: 'for each phone',
+  sessionsTerm: 'Session guarantees',
+  sessionsMean:
+    'What one client may rely on, whatever the others see. The phone itself cannot tell.',
+  guarantee: 'Guarantee',
+  standing: 'So far',
+  guarantees: {
+    'read-your-writes': {
+      says: it === money ? 'what you paid, you see' : 'what you changed, you see',
+      term: 'Read-your-writes',
+    },
+    'monotonic-reads': { says: 'what you saw never goes back', term: 'Monotonic reads' },
+    'monotonic-writes': {
+      says: `one client’s ${it.many} reach you in their order`,
+      term: 'Monotonic writes',
+    },
+    'writes-follow-reads': {
+      says: `with ${it.a} you see what it started from`,
+      term: 'Writes follow reads',
+    },
+  },
+  held: (p: { held: number; of: number }) =>
+    p.held === p.of
+      ? `Held, ${p.of === 1 ? 'the one time' : `all ${count(p.of)} times`} it was put to the test`
+      : `Held ${count(p.held)} of ${plural(p.of, 'time', 'times')}; of the rest nobody can tell`,
+  broken: (p: { broken: number; of: number }) =>
+    `Violated, ${count(p.broken)} of the ${plural(p.of, 'time', 'times')} it was put to the test`,
+  vacuous: 'Not put to the test yet, so this says nothing',
+  evidence: {
+    'read-your-writes': (p: { who: string; at: number; shown: string; other: string }) =>
+      `${p.who} had been told “${it.done}”. At ${exactMoment(p.at)} the answer was ${p.shown}, from before that.`,
+    'monotonic-reads': (p: { who: string; at: number; shown: string; other: string }) =>
+      `${p.who} had seen something newer. At ${exactMoment(p.at)} the answer was the older ${p.shown}.`,
+    'monotonic-writes': (p: { who: string; at: number; shown: string; other: string }) =>
+      `${p.who} had seen ${it.a} by ${p.other}. At ${exactMoment(p.at)} the answer was ${p.shown}, from before an earlier one by ${p.other}.`,
+    'writes-follow-reads': (p: { who: string; at: number; shown: string; other: string }) =>
+      `${p.who} had seen ${it.a} by ${p.other}. At ${exactMoment(p.at)} the answer was ${p.shown}, older than what ${p.other} had seen before ${it === money ? 'paying' : 'that'}.`,
+  },
+  nothing: 'nothing',
+  answersOf: (p: { who: string; n: number }) =>
+    `Show ${p.who}’s ${plural(p.n, 'answer', 'answers')}`,
+
+  charts: {
+    foot: {
+      apart: 'Up: the most at once. Across: seconds of the run.',
+      messages: 'Up: messages a second. Across: seconds of the run.',
+    },
+    apart: 'Divergence over time',
+    messages: 'Messages, per second',
+    table: 'Read as a table',
+    chart: 'Show as a chart',
+    newest: 'Back to now',
+    when: 'When',
+    faults: 'Faults',
+    span: (p: { from: number; to: number }) => `${p.from}–${p.to} s`,
+    named: (p: { name: string; value: string }) => `${p.name} ${p.value}`,
+    none: 'none',
+    notYet: 'not measured yet',
+    whole: 'nothing',
+    half: 'p50 latency',
+    most: 'p99 latency',
+    copies: 'replicas behind',
+    records: 'keys that differ',
+    sent: 'all sent',
+    serving: 'for requests',
+    died: 'lost',
+    /** Short labels for the ends of chart lines. */
+    short: {
+      copies: 'replicas',
+      records: 'keys',
+      sent: 'all',
+      serving: 'to answer',
+      died: 'lost',
+    },
+    contradiction: 'violation',
+    bands: {
+      cut: 'partition',
+      down: 'replica down',
+      paused: 'replica paused',
+      blocked: 'one-way partition',
+      held: 'messages held',
+      storm: 'storm',
+      slow: 'slow or lossy',
+      skew: 'clock skew',
+    },
+  },
+});
+
+export type MeterMessages = ReturnType<typeof written>;
+export const about = (name: ValueKind): MeterMessages => written(valueNouns[name]);
+export const en = about('rupees');

@@ -1,0 +1,183 @@
+import { count, duration, exactMoment, list, moment } from '../format.ts';
+import type { MeterMessages } from './en.ts';
+import { lostCause } from '../inspector/lost-cause/hi.ts';
+import { valueNouns } from '../datatypes/hi.ts';
+import type { ValueKind } from '../datatypes/record.ts';
+import type { ValueNounsHi } from '../datatypes/hi.ts';
+
+const written = (it: ValueNounsHi): MeterMessages => ({
+  lostCause,
+  answeredTerm: 'Availability',
+  answeredMeans:
+    'Available का मतलब है कि चालू replica को भेजी हर रिक्वेस्ट का जवाब मिले। “डिक्लाइन” जवाब है; “फ़ेल” और “पेंडिंग” जवाब नहीं हैं।',
+  byPlace: (p) => (p.cut ? 'जगह के हिसाब से, जब से हिस्से बदले' : 'जगह के हिसाब से, शुरू से'),
+  row: (p) => `${p.place}: ${count(p.of)} में से ${count(p.answered)} को जवाब मिला। ये ऑपरेशन दिखाइए।`,
+  formal: 'परिभाषा के हिसाब से, शुरू से',
+  definitions: {
+    total: 'Total availability: हर चालू replica हर रिक्वेस्ट का जवाब दे (CAP का A यही है)',
+    sticky: 'Sticky availability: जो क्लाइंट एक ही चालू replica से पूछता रहे, उसे जवाब मिले',
+    majority: 'Majority availability: जो क्लाइंट majority तक पहुँच सके, उसे जवाब मिले',
+  },
+  holds: (p) =>
+    `${count(p.of)} में से ${count(p.answered)} को जवाब मिला: ${p.answered === p.of ? 'अब तक हाँ' : 'हर बार नहीं'}`,
+  sinceCut: 'partition शुरू होने से अब तक',
+  inViolations: 'जो जवाब किसी violation में शामिल हैं',
+  notTried: 'अभी आज़माया नहीं',
+  fresh: (p) =>
+    `पिछले 10 सेकंड में ${it.state} ${count(p.of)} बार पढ़ा गया; ${count(p.fresh)} बार सबसे नई वैल्यू मिली।`,
+  sinceAgreed: (p) =>
+    `${moment(p.since)} पर ${p.switched ? 'mode बदला' : 'replica converge हुए'}, उसके बाद: ${p.contradictions === 0 ? 'कोई violation नहीं' : `${count(p.contradictions)} violation`}।`,
+  show: (p) => (p.n === 1 ? 'यह ऑपरेशन दिखाइए' : `ये ${count(p.n)} ऑपरेशन दिखाइए`),
+
+  title: 'Metrics',
+  means: 'इसी रन से नापा गया, शुरू से स्क्रीन वाले पल तक।',
+
+  latency: 'जवाब में लगा समय: p50 के अंदर आधे जवाब आए, p99 के अंदर 100 में से 99',
+  latencyTerm: 'Latency',
+  kind: 'ऑपरेशन',
+  check: 'Read',
+  payment: 'Write',
+  many: 'जवाब मिले',
+  through: 'सफल',
+  declinedToo: (p) => `${count(p.n)} ${it.many} डिक्लाइन: यह भी जवाब है, पर यहाँ नहीं गिना गया।`,
+  half: 'p50',
+  most: 'p99',
+  slowest: 'Max',
+  noneYet: 'अभी कोई नहीं',
+  slower: (p) => `${p.kind}, ${duration(p.from)} या ज़्यादा`,
+
+  stale: 'जिन read में पुरानी वैल्यू मिली',
+  staleTerm: 'Stale reads',
+  staleNone: 'अब तक कोई नहीं।',
+  staleCount: (p) => `${count(p.n)} stale ${p.n === 1 ? 'read' : 'reads'}`,
+  staleWorst: (p) => `सबसे ख़राब: ${duration(p.behind)} पुराना, ${count(p.versions)} write पीछे।`,
+  staleLatest: 'इनमें सबसे नए',
+  who: 'कौन',
+  old: 'कितना पुराना',
+  versions: 'छूटे write',
+  at: 'कब पूछा',
+  moment: (p) => exactMoment(p.at),
+
+  apart: 'अभी कौन-से replica अलग हैं',
+  apartTerm: 'Divergence',
+  apartNone: 'कोई नहीं: हर चालू replica के पास हर key का सबसे नया वर्ज़न है।',
+  apartNow: (p) => `${count(p.of)} में से ${count(p.copies)} replica पीछे, ${count(p.records)} key पर।`,
+  apartRow: (p) => `${p.record}: ${p.places} पीछे`,
+  writes: (p) => `${p.record} के ${it.many}`,
+  and: 'और',
+  list: (p) => list(p.items, 'और'),
+
+  healed: 'रिपेयर के बाद replica का फिर एक जैसा होना',
+  healedTerm: 'Convergence',
+  noRepair: 'अब तक कोई रिपेयर नहीं।',
+  stillCut: 'Network partition अभी जारी है: convergence रिपेयर के बाद नापेंगे।',
+  notYet: (p) =>
+    `अभी नहीं: रिपेयर ${duration(p.after)} पहले हुआ, पर कुछ replica को अभी सारे write नहीं मिले।`,
+  converged: (p) =>
+    p.took === 0
+      ? `${exactMoment(p.at)} पर रिपेयर हुआ, तब किसी replica में कुछ कम नहीं था।`
+      : `रिपेयर के ${duration(p.took)} बाद, ${exactMoment(p.at)} पर, सारे replica converge हो गए।`,
+  look: 'वह पल देखिए',
+
+  hints: 'ऑफ़लाइन replica के लिए hinted handoff तक रखे write',
+  hintsTerm: 'Hints',
+  hintsNone: 'कोई hint बाक़ी नहीं है।',
+  hintRow: (p) => `${p.holder} के पास ${p.owner} के लिए ${count(p.n)} hint`,
+  hintOwn: (p) => `${p.holder} ने जो कन्फ़र्म किया था, वह majority तक पहुँचने के लिए रुका है`,
+  lookInside: (p) => `${p.place} के अंदर देखिए`,
+
+  lost: 'कन्फ़र्म हुए, फिर खो गए',
+  lostTerm: 'Lost writes',
+  lostNone: 'कोई कन्फ़र्म हुआ write नहीं खोया।',
+  lostRow: (p) => `${p.who} का ${it.deed('pay', p.amount)}, ${exactMoment(p.at)} पर कन्फ़र्म हुआ।`,
+
+  messages: 'एक जवाब के लिए मैसेज',
+  messagesNone: 'अभी किसी को जवाब नहीं मिला।',
+  messagesAll: (p) => `सब मिलाकर ${p.each}: ${count(p.of)} जवाब के लिए ${count(p.n)} मैसेज`,
+  messagesServing: (p) => `क्लाइंट की रिक्वेस्ट के लिए ${p.each}: ${count(p.n)} मैसेज`,
+  messagesRest: 'बाक़ी heartbeat, वोट और रिपेयर हैं।',
+
+  sessions: 'हर फ़ोन के लिए',
+  sessionsTerm: 'Session guarantees',
+  sessionsMean:
+    'दूसरों को कुछ भी दिखे, एक क्लाइंट इन बातों पर भरोसा करना चाहता है। ये निभीं या नहीं, फ़ोन ख़ुद नहीं जान सकता।',
+  guarantee: 'गारंटी',
+  standing: 'अब तक',
+  guarantees: {
+    'read-your-writes': { says: `आपका ${it.one} आपको दिखे`, term: 'Read-your-writes' },
+    'monotonic-reads': { says: 'जो देख लिया, वह पीछे न जाए', term: 'Monotonic reads' },
+    'monotonic-writes': {
+      says: `एक क्लाइंट के ${it.many} आप तक उसी क्रम में आएँ`,
+      term: 'Monotonic writes',
+    },
+    'writes-follow-reads': {
+      says: `${it.one} के साथ वह भी दिखे जहाँ से वह शुरू हुआ`,
+      term: 'Writes follow reads',
+    },
+  },
+  held: (p) =>
+    p.held === p.of
+      ? `निभाया: ${count(p.of)} बार परखा, ${p.of === 1 ? 'सही निकला' : 'हर बार सही'}`
+      : `${count(p.of)} में से ${count(p.held)} बार निभाया; बाक़ी का पता नहीं चल सकता`,
+  broken: (p) => `${count(p.of)} बार परखा, ${count(p.broken)} बार violation हुआ`,
+  vacuous: 'अभी परखा ही नहीं गया, इसलिए इससे कुछ पता नहीं चलता',
+  evidence: {
+    'read-your-writes': (p) =>
+      `${p.who} को “${it.done}” बताया गया था। ${exactMoment(p.at)} पर जवाब मिला ${p.shown}, उससे पहले का।`,
+    'monotonic-reads': (p) =>
+      `${p.who} को इससे नया दिख चुका था। ${exactMoment(p.at)} पर जवाब मिला पुराना ${p.shown}।`,
+    'monotonic-writes': (p) =>
+      `${p.who} को ${p.other} का ${it.one} दिख चुका था। ${exactMoment(p.at)} पर जवाब मिला ${p.shown}, ${p.other} के उससे पहले वाले ${it.one} से भी पुराना।`,
+    'writes-follow-reads': (p) =>
+      `${p.who} को ${p.other} का ${it.one} दिख चुका था। ${exactMoment(p.at)} पर जवाब मिला ${p.shown}, उससे पुराना जो ${p.other} को ${it.one} से पहले दिखा था।`,
+  },
+  nothing: 'कुछ नहीं',
+  answersOf: (p) => `${p.who} ${p.n === 1 ? 'का' : 'के'} ${count(p.n)} जवाब दिखाइए`,
+
+  charts: {
+    foot: {
+      apart: 'ऊपर: एक साथ सबसे ज़्यादा। दाएँ: रन के सेकंड।',
+      messages: 'ऊपर: हर सेकंड के मैसेज। दाएँ: रन के सेकंड।',
+    },
+    apart: 'Divergence, रन के दौरान',
+    messages: 'मैसेज, हर सेकंड',
+    table: 'टेबल की तरह पढ़िए',
+    chart: 'चार्ट दिखाइए',
+    newest: 'लाइव पर लौटिए',
+    when: 'कब',
+    faults: 'Faults',
+    span: (p) => `${p.from}–${p.to} s`,
+    named: (p) => `${p.name} ${p.value}`,
+    none: 'कोई नहीं',
+    notYet: 'अभी नापा नहीं',
+    whole: 'कुछ नहीं',
+    half: 'p50 latency',
+    most: 'p99 latency',
+    copies: 'replica पीछे',
+    records: 'अलग key',
+    sent: 'सारे भेजे',
+    serving: 'रिक्वेस्ट के लिए',
+    died: 'रास्ते में खोए',
+    short: {
+      copies: 'replica',
+      records: 'key',
+      sent: 'सारे',
+      serving: 'जवाब के',
+      died: 'खोए',
+    },
+    contradiction: 'violation',
+    bands: {
+      cut: 'partition',
+      down: 'replica बंद',
+      paused: 'replica रुका हुआ',
+      blocked: 'एकतरफ़ा partition',
+      held: 'मैसेज रोके हुए',
+      storm: 'तूफ़ान',
+      slow: 'धीमा या पैकेट लॉस',
+      skew: 'clock skew',
+    },
+  },
+});
+
+export const about = (name: ValueKind): MeterMessages => written(valueNouns[name]);
+export const hi = about('rupees');

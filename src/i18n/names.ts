@@ -1,0 +1,49 @@
+/** Display names for scenario ids. An id without a translation is shown as is. */
+import type { Messages } from './en.ts';
+import { list } from './format.ts';
+
+export function nameOrId(table: Readonly<Record<string, string>>, id: string): string {
+  return Object.hasOwn(table, id) ? table[id]! : id;
+}
+
+export const placeName = (words: Messages, id: string): string => nameOrId(words.places, id);
+export const shortPlaceName = (words: Messages, id: string): string =>
+  Object.hasOwn(words.shortPlaces, id) ? nameOrId(words.shortPlaces, id) : placeName(words, id);
+export const homeName = (words: Messages, client: string, site: string): string =>
+  Object.hasOwn(words.homes, client) ? nameOrId(words.homes, client) : placeName(words, site);
+export const fibreName = (words: Messages, id: string): string => nameOrId(words.fibres, id);
+/** Returns a named partition's display name, falling back to the site with the same id. */
+export const cutName = (words: Messages, id: string): string =>
+  Object.hasOwn(words.cuts, id) ? nameOrId(words.cuts, id) : placeName(words, id);
+/** Names partition sides. An unnamed side's id is its sites joined with "+", and it is named by those sites. */
+function sidesName(
+  words: Messages,
+  table: Readonly<Record<string, string>>,
+  ids: readonly string[],
+): string {
+  const names = ids.flatMap((id) =>
+    Object.hasOwn(table, id)
+      ? nameOrId(table, id)
+      : id.split('+').map((place) => placeName(words, place)),
+  );
+  return list(names, words.and);
+}
+
+/** Names partition sides for a title, e.g. "South". */
+export const groupName = (words: Messages, ...ids: readonly string[]): string =>
+  sidesName(words, words.groups, ids);
+/** Names partition sides within a sentence, e.g. "the south". */
+export const inGroupName = (words: Messages, ...ids: readonly string[]): string =>
+  sidesName(words, words.inGroup, ids);
+
+/** The name of a client: a person's, or "Customer 7" for `customer-7` and `crowd-7`. */
+export function personName(words: Messages, client: string): string {
+  const customer = /^(?:customer|crowd)-(\d+)$/.exec(client);
+  if (customer) return words.operations.customer({ n: Number(customer[1]) });
+  return nameOrId(words.people, client);
+}
+/** Returns one or two letters for a client's badge. */
+export const personInitial = (words: Messages, client: string): string =>
+  Object.hasOwn(words.initials, client)
+    ? nameOrId(words.initials, client)
+    : (personName(words, client)[0] ?? '');

@@ -1,0 +1,120 @@
+/** Messages for the phones, their replies, the verdict and its two meters. */
+import { count, duration, exactMoment, moment, rupees, wholeSeconds } from '../../format.ts';
+import { inWords, plural } from '../../grammar/en.ts';
+
+export const en = {
+  phone: {
+    whose: 'Whose phone',
+    of: (p: { name: string; place: string }) => `${p.name}’s phone, ${p.place}`,
+    notAsked: 'not asked yet',
+    fromStart: 'from the start',
+    now: 'just now',
+    ago: (p: { age: number }) => `as of ${wholeSeconds(p.age)} ago`,
+    fromStartShort: 'at start',
+    agoShort: (p: { age: number }) => `${wholeSeconds(p.age)} ago`,
+    payLabel: (p: { name: string; amount: number }) => `${p.name}: pay ${rupees(p.amount)}`,
+    check: 'Check',
+    checkLabel: (p: { name: string }) => `${p.name}: check the balance`,
+    amount: 'Amount to pay',
+    outOfDate: (p: { behind: number }) => `stale for ${wholeSeconds(p.behind)}`,
+    broken: 'A session guarantee was violated',
+    behindBalance: (p: { name: string; balance: number }) =>
+      `${p.name} was told ${rupees(p.balance)}. Show the operations behind it.`,
+  },
+  outcome: {
+    paying: (p: { amount: number }) => `Paying ${rupees(p.amount)} …`,
+    checking: 'Checking …',
+    sent: 'waiting for an answer',
+    paid: 'Paid',
+    left: (p: { left: number }) => `${rupees(p.left)} left`,
+    checked: 'Checked',
+    sees: (p: { sees: number }) => rupees(p.sees),
+    failed: 'Failed',
+    failedPay: 'nothing was paid',
+    'partition-limit': 'at the partition limit',
+    'share-limit': 'over this replica’s share',
+    'size-limit': 'size limit reached',
+    failedCheck: 'nothing was shown',
+    refusedBy: (p: { place: string }) => `refused by ${p.place}`,
+    declined: 'Declined',
+    /** `left` may exceed `asked`: with a partitioned stock, a replica can sell only its own share. */
+    onlyLeft: (p: { left: number; asked: number }) => `only ${rupees(p.left)} left`,
+    pending: 'Pending',
+    pendingPay: 'may or may not have happened',
+    pendingCheck: 'no answer came',
+    absent: 'nothing stored',
+  },
+  verdict: {
+    label: 'Verdict',
+    fits: 'Linearizable: as if there were one copy.',
+    nothingYet: 'No answers yet.',
+    nobodyAnswered: 'Nobody got an answer.',
+    notKnown: 'Not known yet.',
+    notKnownWhy: (p: { pending: number }) =>
+      `${plural(p.pending, 'payment', 'payments')} still pending`,
+    checked: (p: { answers: number }) => `${plural(p.answers, 'answer', 'answers')} checked`,
+    contradicts: 'Violation: no single order explains this.',
+    paidFrom: (p: { paid: number; had: number }) =>
+      `${rupees(p.paid)} was paid from ${rupees(p.had)}.`,
+    paidFromWhy: (p: { had: number; n: number }) =>
+      `${p.n === 2 ? 'Both' : `All ${p.n}`} payments started from the same ${rupees(p.had)}, and ${p.n === 2 ? 'both' : 'all'} were told yes. No single order of payments explains that.`,
+    several: (p: { n: number; had: number }) =>
+      `${inWords(p.n)} payments started from the same ${rupees(p.had)}; all were told yes.`,
+    double: (p: { a: string; b: string; had: number }) =>
+      `${p.a} and ${p.b} both paid from the same ${rupees(p.had)}; both were told yes.`,
+    doubleSame: (p: { a: string; had: number }) =>
+      `${p.a} paid twice from the same ${rupees(p.had)}; both were told yes.`,
+    stale: (p: { b: string; shown: number; after: number; a: string; made: number }) =>
+      `${p.b} was shown ${rupees(p.shown)}, ${duration(p.after)} after ${p.a}’s payment made it ${rupees(p.made)}.`,
+    backwards: (p: { b: string; saw: number; later: number }) =>
+      `${p.b} saw ${rupees(p.saw)}, later the older ${rupees(p.later)}.`,
+    backwardsTwo: (p: { a: string; saw: number; b: string; later: number }) =>
+      `${p.a} saw ${rupees(p.saw)}, later ${p.b} saw the older ${rupees(p.later)}.`,
+    own: (p: { a: string }) => `${p.a} paid, looked again: the payment was gone.`,
+    lost: (p: { a: string; amount: number; repaired: boolean }) =>
+      `${p.a}’s ${rupees(p.amount)} was confirmed; ${p.repaired ? 'after the repair' : 'now'} no replica has it.`,
+    thinAir: (p: { b: string; shown: number }) =>
+      `${p.b} was shown ${rupees(p.shown)}, a number nobody had made.`,
+    order: (p: { b: string }) => `No order of the answers explains what ${p.b} was told.`,
+    nowAgree: (p: { since: number }) => `Now: the replicas agree again since ${moment(p.since)}.`,
+    nowAgreeShort: 'Now: the replicas agree.',
+    nowDiffer: 'Now: the replicas differ.',
+    thisRun: (p: { contradictions: number; first: number }) =>
+      `This run: ${plural(p.contradictions, 'violation', 'violations')}, first at ${moment(p.first)}.`,
+    seeWhy: 'See why',
+    steps: {
+      paid: (p: { name: string; amount: number }) => `${p.name} paid ${rupees(p.amount)}`,
+      saw: (p: { name: string; sees: number }) => `${p.name} saw ${rupees(p.sees)}`,
+      declined: (p: { name: string; left: number }) => `${p.name} had only ${rupees(p.left)}`,
+    },
+    story: 'One order that explains every answer',
+    noOrder: 'No single order explains these answers.',
+  },
+  meters: {
+    answered: 'Availability',
+    sinceStart: 'since the start',
+    ratio: (p: { answered: number; of: number }) => `${count(p.answered)}/${count(p.of)}`,
+  },
+  operations: {
+    newest: (p: { n: number }) => `Shown: the newest ${count(p.n)}.`,
+    title: 'The operations behind it',
+    none: 'No operations.',
+    of: (p: { n: number }) => plural(p.n, 'operation', 'operations'),
+    earlier: (p: { n: number; of: number }) => `Show ${count(p.n)} of ${count(p.of)} earlier ones`,
+    who: 'Who',
+    asked: 'Asked',
+    got: 'Was told',
+    when: 'When',
+    pay: (p: { amount: number }) => `pay ${rupees(p.amount)}`,
+    add: (p: { amount: number }) => `add ${rupees(p.amount)}`,
+    write: (p: { amount: number }) => `write ${rupees(p.amount)}`,
+    check: 'check',
+    at: (p: { from: number; to: number }) =>
+      `at ${exactMoment(p.from)}, took ${duration(p.to - p.from)}`,
+    open: (p: { from: number }) => `at ${exactMoment(p.from)}, still open`,
+    saw: (p: { saw: number }) => `started from ${rupees(p.saw)}`,
+    customer: (p: { n: number }) => `Customer ${p.n}`,
+  },
+};
+
+export type AnswerMessages = typeof en;

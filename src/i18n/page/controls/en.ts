@@ -1,0 +1,93 @@
+/** Messages for the control bar, the menu, notices and fatal errors. */
+import { duration, rupees } from '../../format.ts';
+
+export const en = {
+  bar: {
+    label: 'Controls',
+    play: 'Play',
+    pause: 'Pause',
+    undo: 'Undo',
+    redo: 'Redo',
+    repairAll: 'Repair all',
+    beside: 'Side by side',
+    share: 'Share',
+    again: 'Start again',
+    more: 'More',
+  },
+  traffic: {
+    label: 'Traffic',
+    off: 'Off',
+    light: 'Light',
+    heavy: 'Heavy',
+    /** Replaces "Off" when the scenario's scripted clients keep running. */
+    scripted: 'Scripted',
+    clients: (p: { n: number }) => `${p.n} background clients`,
+  },
+  speed: {
+    label: 'Speed',
+    slowMotion: 'Slow motion',
+    slow: (p: { factor: string }) => `Slow motion ${p.factor}`,
+    here: (p: { millis: string }) => `1 s here = ${p.millis} there`,
+    waiting: 'waiting for you',
+    auto: 'Auto',
+    autoMeans: 'Slows down when something you touched is on its way.',
+  },
+  notices: {
+    rerouted: (p: { via: string; extra: number }) =>
+      `Rerouted via ${p.via}, +${duration(p.extra)}.`,
+    reroutedOneMore: (p: { via: string; extra: number; joins: string }) =>
+      `Rerouted via ${p.via}, +${duration(p.extra)}. One more cable joins ${p.joins}.`,
+    undone: (p: { what: string }) => `Undone: ${p.what}. As if it never happened.`,
+    changesNothing: 'That would change nothing, so nothing was recorded.',
+    mended: (p: { storm: boolean }) =>
+      `All is whole again and works as usual.${p.storm ? ' The storm passes by itself.' : ''}`,
+    nothingBroken: (p: { storm: boolean }): string =>
+      p.storm ? 'Nothing to repair but the storm: it passes by itself.' : 'Nothing is broken now.',
+    otherStroke:
+      'That stroke leaves South Mumbai joined, or cuts more. Drag across the three glowing cables.',
+    'in-the-past': 'That moment has passed.',
+    'unknown-entity': 'There is nothing of that name here.',
+    busy: 'One payment at a time: this phone still waits for its answer.',
+    restored: 'You are where you were.',
+    stopped: 'Stopped: this is the run as it was.',
+    newSeed: (p: { seed: number }) => `Seed ${p.seed} · a new run`,
+    runFailed: 'That run broke the engine and cannot be shown. The one before it is back, paused.',
+    runFailedFresh: 'That run broke the engine and cannot be shown. Here is a fresh one, paused.',
+    workerReplaced: 'The engine stopped answering. It was restarted and replayed to this moment.',
+    hashDiffers: 'Not exactly the run that was sent: its hash differs.',
+    cannotTune: 'That number does not fit here, so nothing was changed.',
+    notFetched: 'This part could not be fetched. Check the connection and open it again.',
+    idle: 'Paused after three minutes without input.',
+    finished: 'The run has reached its end. Start again, or undo.',
+    unknown: (p: { key: string }) => `Something happened that has no sentence yet (${p.key}).`,
+  },
+  undone: {
+    other: 'the last action',
+    rule: (p: { rule: string }) => `the mode “${p.rule}”`,
+    numbers: 'the change of settings',
+    traffic: 'the change of traffic',
+    mistake: 'the injected bug',
+    putRight: 'the bug’s removal',
+    seed: 'the new seed',
+    start: 'the new start',
+    run: 'the other run',
+    shown: 'what was shown',
+    mend: 'the repair of everything',
+    together: 'all that was done at one moment',
+    cut: (p: { what: string }) => `the cut of ${p.what}`,
+    heal: (p: { what: string }) => `the repair of ${p.what}`,
+    check: (p: { who: string }) => `${p.who}’s check`,
+    amount: (p: { who: string; amount: number }) => `${p.who}’s ${rupees(p.amount)}`,
+  },
+  inside: {
+    look: 'Look inside',
+  },
+  trouble: {
+    title: 'The engine could not start',
+    noWorker: 'This browser does not run background workers, and the simulation needs one.',
+    crashed: 'The engine stopped and did not come back.',
+    reload: 'Try again',
+  },
+};
+
+export type ControlMessages = typeof en;

@@ -1,0 +1,93 @@
+import { duration, rupees } from '../../format.ts';
+import type { ControlMessages } from './en.ts';
+
+export const hiLatn: ControlMessages = {
+  bar: {
+    label: 'Controls',
+    play: 'Play',
+    pause: 'Pause',
+    undo: 'Undo',
+    redo: 'Redo',
+    repairAll: 'Sab repair',
+    beside: 'Saath-saath',
+    share: 'Share',
+    again: 'Phir se shuru',
+    more: 'More',
+  },
+  traffic: {
+    label: 'Traffic',
+    off: 'Band',
+    light: 'Halka',
+    heavy: 'Bhaari',
+    scripted: 'Scripted',
+    clients: (p) => `${p.n} background clients`,
+  },
+  speed: {
+    label: 'Speed',
+    slowMotion: 'Slow motion',
+    slow: (p) => `Slow motion ${p.factor}`,
+    here: (p) => `yahan 1 s = wahan ${p.millis}`,
+    waiting: 'aapka intezaar',
+    auto: 'Auto',
+    autoMeans: 'Aapne jo kiya, uska message raaste mein ho, toh speed apne aap kam.',
+  },
+  notices: {
+    rerouted: (p) => `Ab ${p.via} ke raaste, +${duration(p.extra)}.`,
+    reroutedOneMore: (p) =>
+      `Ab ${p.via} ke raaste, +${duration(p.extra)}. ${p.joins} ko ab bhi ek cable jode hue hai.`,
+    undone: (p) => `Undo: ${p.what}. Jaise hua hi na ho.`,
+    mended: (p) =>
+      `Sab phir se theek hai aur chal raha hai.${p.storm ? ' Toofan apne aap guzar jayega.' : ''}`,
+    nothingBroken: (p) =>
+      p.storm
+        ? 'Toofan ke siva kuch toota nahi, aur woh apne aap guzar jayega.'
+        : 'Abhi kuch toota nahi hai.',
+    changesNothing: 'Isse kuch nahi badalta, isliye record nahi hua.',
+    otherStroke:
+      'Is line se South Mumbai alag nahi hua, ya zyada kat gaya. Teenon chamakti cables ke upar se ungli kheenchiye.',
+    'in-the-past': 'Woh pal beet chuka hai.',
+    'unknown-entity': 'Is naam ka yahan kuch nahi hai.',
+    busy: 'Ek baar mein ek payment: yeh phone abhi jawab ka intezaar kar raha hai.',
+    restored: 'Sab wahin hai jahan chhoda tha.',
+    stopped: 'Rok diya: run waisa hi hai jaisa tha.',
+    newSeed: (p) => `Seed ${p.seed} · naya run`,
+    runFailed:
+      'Us run mein engine crash ho gaya, isliye woh dikh nahi sakta. Pichhla run wapas hai, paused.',
+    runFailedFresh:
+      'Us run mein engine crash ho gaya, isliye woh dikh nahi sakta. Yeh naya run hai, paused.',
+    workerReplaced: 'Engine chup ho gaya tha. Restart karke isi pal tak phir chalaya gaya.',
+    hashDiffers: 'Yeh bilkul wahi run nahi hai jo bheja gaya tha: hash alag hai.',
+    cannotTune: 'Yeh number yahan fit nahi hota, isliye kuch nahi badla.',
+    notFetched: 'Yeh hissa nahi aa paya. Connection dekhiye aur phir kholiye.',
+    idle: 'Teen minute se aapne kuch nahi kiya, isliye run pause kar diya.',
+    finished: 'Run khatam ho gaya. Phir se shuru kijiye, ya undo.',
+    unknown: (p) => `Kuch hua jiske liye abhi shabd nahi hain (${p.key}).`,
+  },
+  undone: {
+    other: 'pichhla kaam',
+    rule: (p) => `mode “${p.rule}”`,
+    numbers: 'settings ka badlaav',
+    traffic: 'traffic ka badlaav',
+    mistake: 'injected bug',
+    putRight: 'bug ka hatna',
+    seed: 'naya seed',
+    start: 'nayi shuruaat',
+    run: 'doosra run',
+    shown: 'jo dikhaya gaya',
+    mend: 'sabka repair',
+    together: 'jo ek hi pal mein hua',
+    cut: (p) => `${p.what} ka cut`,
+    heal: (p) => `${p.what} ka repair`,
+    check: (p) => `${p.who} ka balance check`,
+    amount: (p) => `${p.who} ka ${rupees(p.amount)} ka payment`,
+  },
+  inside: {
+    look: 'Andar dekhiye',
+  },
+  trouble: {
+    title: 'Engine start nahi hua',
+    noWorker: 'Yeh browser background worker nahi chalata, aur simulation uske bina nahi chalta.',
+    crashed: 'Engine ruk gaya aur wapas nahi aaya.',
+    reload: 'Phir koshish kijiye',
+  },
+};

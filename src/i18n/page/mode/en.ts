@@ -1,0 +1,92 @@
+/** Captions on the state of the network, and messages for the mode selector. */
+import { list, wholeSeconds } from '../../format.ts';
+import { modeLabelsIn } from '../../protocols/index.ts';
+import { cablesCut, inWords, isCutOff, noMajority, shareOf } from '../../grammar/en.ts';
+import type { QuorumShare } from '../../grammar/en.ts';
+
+const partition = (cut: string): string => `Network partition: ${isCutOff(cut)}`;
+
+export const en = {
+  free: {
+    joined: 'Every replica can reach every other.',
+    /** Prompt appended to the caption if the user may intervene. */
+    act: 'Cut a cable, or let someone pay.',
+    cutOne: 'Drag across cables to partition the network.',
+    lag: 'No partition, yet new violations: replication lags, so a replica answers from an old value.',
+    race: 'No partition, yet new violations: a quorum is not a lock, so two writes start from the same value.',
+    outOfAction: (p: {
+      names: string;
+      many: boolean;
+      works: number;
+      of: number;
+      /** True if only some replicas are voters, in which case only those are counted. */
+      voting: boolean;
+      tooFew: boolean;
+    }) =>
+      `${p.names} ${p.many ? 'are' : 'is'} out of action: ${p.works} of ${p.of} replicas${p.voting ? ' with a vote' : ''} work${p.tooFew ? ', too few to decide' : ''}.`,
+    notAllHear: 'No cable is cut, but not every replica hears every other.',
+    rough: 'No cable is cut, but some are slow or lose messages.',
+    rerouted: (p: { cables: number }) => `${cablesCut(p.cables)}: messages go the long way round.`,
+    /** For sites without a replica that are cut off while all replicas are still connected. */
+    stranded: (p: { names: string; many: boolean }) =>
+      `${isCutOff(p.names)} Whoever is there reaches no replica.`,
+    cpOneSide: (p: { cut: string; without: string }) =>
+      `${partition(p.cut)} ${noMajority(p.without)} and must refuse.`,
+    cpNobody: 'Network partition. No side has a majority, so every side must refuse.',
+    apAll: (p: { cut: string }) => `${partition(p.cut)} Every side answers alone.`,
+    apParts: (p: { parts: number }) =>
+      `The network is partitioned into ${inWords(p.parts).toLowerCase()} sides. Each answers alone.`,
+    mistaken: (p: { cut: string }) =>
+      `${partition(p.cut)} With this bug, no side’s answer is sure.`,
+    tunable: (p: { cut: string }) => `${partition(p.cut)} Only a side with a quorum answers.`,
+    tunableRace: (p: { cut: string }) =>
+      `${partition(p.cut)} Only a quorum answers, and a quorum is not a lock.`,
+    tunableChecks: 'No side has a write quorum, so payments are refused. Reads are still answered.',
+    tunableNobody: 'Network partition. No side has a quorum, so every side must refuse.',
+    replaying: 'Same requests and cuts, replayed.',
+    replayingMoment: 'Replaying to this moment …',
+    replayed: (p: { reached: number; to: number }) =>
+      `Replaying: ${wholeSeconds(p.reached)} of ${wholeSeconds(p.to)}`,
+    stillBefore: 'Till then you see the run before.',
+  },
+  rules: modeLabelsIn('en'),
+  rule: {
+    ask: 'Mode: in a network partition, the database should …',
+    askShort: 'Mode, for when the network is partitioned',
+    levels: (p: { writes: QuorumShare; reads: QuorumShare }) =>
+      `write ${shareOf(p.writes)}, read ${shareOf(p.reads)}`,
+    switchNow: 'Switch mid-run',
+    whatIsCap: 'What is CAP?',
+  },
+  live: {
+    cutOff: (p: {
+      cut: string;
+      groups: readonly { places: readonly string[]; copies: number; of: number }[];
+    }) =>
+      [
+        `${p.cut} cut off.`,
+        ...p.groups.map(
+          (g, i) =>
+            `${list(g.places, 'and')}, ${g.copies} of ${g.of}${i === 0 ? ' replicas' : ''}.`,
+        ),
+      ].join(' '),
+    cutRerouted: (p: { cables: number }) =>
+      `${cablesCut(p.cables)}. Messages go round; nobody is cut off.`,
+    repaired: 'All cables are repaired.',
+    someCut: 'The network',
+  },
+  tunable: {
+    open: 'Settings',
+    letters: {
+      n: 'replicas of each key',
+      read: 'replicas that a read asks',
+      write: 'replicas that a write waits for',
+    },
+    overlap: 'R + W > N: quorums overlap',
+    mayMiss: 'R + W ≤ N: quorums may miss',
+    mayMissAnyway: 'These quorums may miss',
+    overrides: 'The service’s own numbers override this mode.',
+  },
+};
+
+export type ModeMessages = typeof en;

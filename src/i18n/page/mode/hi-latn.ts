@@ -1,0 +1,75 @@
+import { list } from '../../format.ts';
+import { modeLabelsIn } from '../../protocols/index.ts';
+import { cablesCut, isApart, plural, seconds, shareOf } from '../../grammar/hi-latn.ts';
+import type { ModeMessages } from './en.ts';
+
+/** Fallback subject when no partition side has a name. */
+const NETWORK = 'Network';
+const apart = (cut: string): string => (cut === NETWORK ? 'Network kat gaya hai.' : isApart(cut));
+
+const partition = (cut: string): string =>
+  cut === NETWORK ? 'Network partition.' : `Network partition: ${isApart(cut)}`;
+
+export const hiLatn: ModeMessages = {
+  free: {
+    joined: 'Sab replicas aapas mein jude hain.',
+    act: 'Ek cable kaatiye, ya kisi ka payment kijiye.',
+    cutOne: 'Partition ke liye cables ke aar-paar line kheenchiye.',
+    lag: 'Partition nahi, phir bhi naye violations: replication lag ke kaaran replica purani value se jawab deta hai.',
+    race: 'Partition nahi, phir bhi naye violations: quorum koi lock nahi hai, isliye do writes ek hi value se shuru hote hain.',
+    outOfAction: (p) =>
+      `${p.names} band. ${p.voting ? 'Vote wale chalu' : 'Chalu'} replicas: ${p.of} mein se ${p.works}${p.tooFew ? ', tay karne ke liye kam' : ''}.`,
+    notAllHear: 'Koi cable kati nahi, par har replica har doosre ko nahi sun pa raha.',
+    rough: 'Koi cable kati nahi, par kuch dheemi hain ya messages kho deti hain.',
+    rerouted: (p) =>
+      `${cablesCut(p.cables)}, messages lambe raaste se ja rahe hain. Sab ab bhi jude hain.`,
+    stranded: (p) => `${p.names} baaki se alag. Wahan se kisi replica tak pahunch nahi.`,
+    cpOneSide: (p) => `${partition(p.cut)} ${p.without} ke paas majority nahi, isliye wahan mana.`,
+    cpNobody: 'Network partition. Majority kisi taraf nahi, isliye har taraf mana.',
+    apAll: (p) => `${partition(p.cut)} Har taraf apna-apna jawab milta hai.`,
+    apParts: (p) => `Network partition: ${p.parts} hisse. Har hissa akele jawab deta hai.`,
+    mistaken: (p) => `${partition(p.cut)} Is bug ke rehte kisi taraf ka jawab pakka nahi.`,
+    tunable: (p) => `${partition(p.cut)} Jawab wahin milega jahan quorum hai.`,
+    tunableRace: (p) => `${partition(p.cut)} Jawab quorum deta hai, par quorum koi lock nahi.`,
+    tunableChecks:
+      'Write quorum kisi taraf nahi, isliye payment mana. Balance phir bhi dikhta hai.',
+    tunableNobody: 'Network partition. Quorum kisi taraf nahi, isliye har taraf mana.',
+    replaying: 'Wahi requests, wahi cuts, phir se chale.',
+    replayingMoment: 'Yahan tak dobara chala rahe hain …',
+    replayed: (p) => `Dobara chal raha hai: ${seconds(p.to)} mein se ${seconds(p.reached)}`,
+    stillBefore: 'Tab tak pichhla run dikh raha hai.',
+  },
+  rules: modeLabelsIn('hi-Latn'),
+  rule: {
+    ask: 'Mode: network partition ho, toh database kya kare?',
+    askShort: 'Mode: network partition ho toh kya kare',
+    levels: (p) => `write: ${shareOf(p.writes)}, read: ${shareOf(p.reads)}`,
+    switchNow: 'Beech run mein badaliye',
+    whatIsCap: 'CAP kya hai?',
+  },
+  live: {
+    cutOff: (p) =>
+      [
+        apart(p.cut),
+        ...p.groups.map(
+          (g) => `${list(g.places, 'aur')}: ${g.of} mein se ${plural(g.copies, 'replica')}.`,
+        ),
+      ].join(' '),
+    cutRerouted: (p) =>
+      `${cablesCut(p.cables)}. Messages ghoom kar jaate hain; sab ab bhi jude hain.`,
+    repaired: 'Sab cables repair ho gayi.',
+    someCut: 'Network',
+  },
+  tunable: {
+    open: 'Settings',
+    letters: {
+      n: 'har key ke kitne replicas',
+      read: 'read kitne replicas se pooche',
+      write: 'write kitne replicas ka wait kare',
+    },
+    overlap: 'R + W > N: quorums ka overlap pakka',
+    mayMiss: 'R + W ≤ N: overlap pakka nahi',
+    mayMissAnyway: 'In quorums ka overlap pakka nahi',
+    overrides: 'Service ke apne numbers chalenge, is mode ke nahi.',
+  },
+};

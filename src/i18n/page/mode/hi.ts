@@ -1,0 +1,70 @@
+import { list } from '../../format.ts';
+import { modeLabelsIn } from '../../protocols/index.ts';
+import { cablesCut, isApart, seconds, shareOf } from '../../grammar/hi.ts';
+import type { ModeMessages } from './en.ts';
+
+/** Fallback subject when no partition side has a name. */
+const NETWORK = 'नेटवर्क';
+const apart = (cut: string): string => (cut === NETWORK ? 'नेटवर्क कट गया है।' : isApart(cut));
+
+const partition = (cut: string): string =>
+  cut === NETWORK ? 'नेटवर्क कट गया है।' : `Network partition: ${isApart(cut)}`;
+
+export const hi: ModeMessages = {
+  free: {
+    joined: 'सब replica आपस में जुड़े हैं।',
+    act: 'एक केबल काटिए, या किसी का पेमेंट कीजिए।',
+    cutOne: 'Partition के लिए केबलों के आर-पार लाइन खींचिए।',
+    lag: 'Partition नहीं, फिर भी नए violations: replication lag के कारण replica पुरानी वैल्यू से जवाब देता है।',
+    race: 'Partition नहीं, फिर भी नए violations: quorum कोई lock नहीं है, इसलिए दो write एक ही वैल्यू से शुरू होते हैं।',
+    outOfAction: (p) =>
+      `${p.names} बंद। ${p.voting ? 'वोट वाले ' : ''}चालू replica: ${p.of} में से ${p.works}${p.tooFew ? ', तय करने के लिए कम' : ''}।`,
+    notAllHear: 'कोई केबल कटी नहीं, पर हर replica हर दूसरे को नहीं सुन पा रहा।',
+    rough: 'कोई केबल कटी नहीं, पर कुछ धीमी हैं या मैसेज खो देती हैं।',
+    rerouted: (p) => `${cablesCut(p.cables)}, मैसेज लंबे रास्ते से जा रहे हैं। सब अब भी जुड़े हैं।`,
+    stranded: (p) => `${p.names} बाक़ी से अलग। वहाँ से किसी replica तक पहुँच नहीं।`,
+    cpOneSide: (p) => `${partition(p.cut)} ${p.without} के पास majority नहीं, इसलिए वहाँ मना।`,
+    cpNobody: 'Network partition: majority किसी तरफ़ नहीं, इसलिए हर तरफ़ मना।',
+    apAll: (p) => `${partition(p.cut)} हर तरफ़ अपना-अपना जवाब मिलता है।`,
+    apParts: (p) => `Network partition: ${p.parts} हिस्से। हर हिस्सा अकेले जवाब देता है।`,
+    mistaken: (p) => `${partition(p.cut)} इस बग के रहते किसी तरफ़ का जवाब पक्का नहीं।`,
+    tunable: (p) => `${partition(p.cut)} जवाब वहीं मिलेगा जहाँ quorum है।`,
+    tunableRace: (p) => `${partition(p.cut)} जवाब quorum देता है, पर quorum कोई lock नहीं।`,
+    tunableChecks: 'Write quorum किसी तरफ़ नहीं, इसलिए पेमेंट मना। बैलेंस फिर भी दिखता है।',
+    tunableNobody: 'Network partition: quorum किसी तरफ़ नहीं, इसलिए हर तरफ़ मना।',
+    replaying: 'वही रिक्वेस्ट, वही कट, फिर से चले।',
+    replayingMoment: 'यहाँ तक दोबारा चला रहे हैं …',
+    replayed: (p) => `फिर चल रहा है: ${seconds(p.to)} में से ${seconds(p.reached)}`,
+    stillBefore: 'तब तक पिछला रन दिख रहा है।',
+  },
+  rules: modeLabelsIn('hi'),
+  rule: {
+    ask: 'Mode: नेटवर्क कट जाए, तो डेटाबेस क्या करे?',
+    askShort: 'Mode: नेटवर्क कट जाए तो क्या करे',
+    levels: (p) => `लिखना: ${shareOf(p.writes)}, पढ़ना: ${shareOf(p.reads)}`,
+    switchNow: 'चलते रन में बदलिए',
+    whatIsCap: 'CAP क्या है?',
+  },
+  live: {
+    cutOff: (p) =>
+      [
+        apart(p.cut),
+        ...p.groups.map((g) => `${list(g.places, 'और')}: ${g.of} में से ${g.copies} replica।`),
+      ].join(' '),
+    cutRerouted: (p) => `${cablesCut(p.cables)}। मैसेज घूमकर जाते हैं; सब अब भी जुड़े हैं।`,
+    repaired: 'सब केबल रिपेयर हो गईं।',
+    someCut: NETWORK,
+  },
+  tunable: {
+    open: 'सेटिंग',
+    letters: {
+      n: 'हर key के कितने replica',
+      read: 'read कितने replica से पूछे',
+      write: 'write कितने replica का इंतज़ार करे',
+    },
+    overlap: 'R + W > N: quorum का overlap पक्का',
+    mayMiss: 'R + W ≤ N: overlap पक्का नहीं',
+    mayMissAnyway: 'इन quorum का overlap पक्का नहीं',
+    overrides: 'सर्विस के अपने नंबर चलेंगे, इस mode के नहीं।',
+  },
+};

@@ -1,0 +1,19 @@
+/** Messages for the header's links, the map selector and the destinations' titles. */
+
+export const en = {
+  navigation: {
+    label: 'Main',
+    playground: 'Playground',
+    /** The label on a phone. It must be a prefix of the full name, which screen readers announce. */
+    playgroundShort: 'Play',
+    systems: 'Systems',
+    learn: 'Learn',
+    laboratory: 'Laboratory',
+    glossary: 'Glossary',
+    map: 'Map',
+    mumbai: 'Mumbai',
+    india: 'India',
+  },
+};
+
+export type NavigationMessages = typeof en;

@@ -1,0 +1,80 @@
+/** Messages for the opening, its buttons and the end card's links. */
+import { rupees } from '../../format.ts';
+import { inWords } from '../../grammar/en.ts';
+
+export const en = {
+  opening: {
+    hello: 'One wallet, two phones, five replicas. Each replica is a copy of the data.',
+    agree: (p: { payer: string; amount: number; reader: string; sees: number }) =>
+      `${p.payer} pays ${rupees(p.amount)}. The replicas agree. ${p.reader} sees ${rupees(p.sees)}.`,
+    agreePays: (p: { payer: string; amount: number }) =>
+      `${p.payer} pays ${rupees(p.amount)}. The leader asks the other replicas.`,
+    agreePaid: (p: { payer: string; amount: number }) =>
+      `${p.payer} pays ${rupees(p.amount)}. The replicas agree.`,
+    agreeNoAnswer: (p: { payer: string }) =>
+      `${p.payer} has no answer yet. The payment may or may not have happened.`,
+    agreeRefused: (p: { payer: string }) => `${p.payer}’s payment was refused. Nothing was paid.`,
+    cut: 'Now cut South Mumbai off. Drag across the three glowing cables.',
+    severed: 'Nothing crosses: a network partition.',
+    parted: (p: { decide: number; cannot: number; of: number }) =>
+      `Nothing crosses: a network partition. ${inWords(p.decide)} of ${inWords(p.of).toLowerCase()}, a majority, can still decide. ${inWords(p.cannot)} cannot.`,
+    partedNobody: (p: { of: number }) =>
+      `Nothing crosses: a network partition. No side has a majority of the ${inWords(p.of).toLowerCase()}, so none can decide.`,
+    partedLeaderLost: 'The leader is in the minority. The majority elects a new one.',
+    ask: 'Asha is in the south. Let her pay.',
+    refused: (p: { place: string }) =>
+      `Refused: ${p.place} cannot reach a majority, so it will not guess.`,
+    refusing: (p: { place: string }) => `${p.place} tries to reach the other replicas.`,
+    refusedPending: (p: { place: string }) =>
+      `No answer: ${p.place} reached no majority in time, and will not guess.`,
+    engineersCp: '(This mode is CP: refuse rather than be wrong.)',
+    decided: (p: { name: string; amount: number; side: string; copies: number; of: number }) =>
+      `${p.name}’s ${rupees(p.amount)} is paid: ${p.side} has ${inWords(p.copies).toLowerCase()} of ${inWords(p.of).toLowerCase()} replicas, a majority.`,
+    engineersAp: '(This mode is AP: always answer.)',
+    rule: 'Same partition, same taps. What if it always answered?',
+    replay: 'Same network. Only the mode changed.',
+    bothToldYes: 'Each side said yes alone: split brain, a consistency violation.',
+    repair: 'Now repair the cables.',
+    repairing: 'The partition is over. The replicas exchange what they missed.',
+    settled: (p: { left: number; name: string; amount: number }) =>
+      `Last write wins: the replicas settle on ${rupees(p.left)}. ${p.name}’s ${rupees(p.amount)} was confirmed, then overwritten.`,
+    settledNothingLost: (p: { left: number }) =>
+      `The replicas settle on ${rupees(p.left)}. Nothing that was confirmed got lost.`,
+    end: 'In a network partition you can have every answer right (CP), or every request answered (AP).',
+    endNot: 'Not both. That is CAP.',
+    letters: [
+      { term: 'Consistency', gloss: 'linearizable, as if there were one copy' },
+      { term: 'Availability', gloss: 'every working replica answers' },
+      { term: 'Partition tolerance', gloss: 'the system copes with cut cables' },
+    ],
+  },
+  bets: {
+    paid: 'Will it be paid?',
+    left: 'Left in the end?',
+    yes: 'Yes',
+    no: 'No',
+    right: (p: { right: string }) => `You were right: ${p.right}.`,
+    wrong: (p: { said: string; right: string }) => `You said: ${p.said}. The run says: ${p.right}.`,
+  },
+  buttons: {
+    next: 'Next',
+    skip: 'Skip',
+    cutForMe: 'Cut it for me',
+    payAmount: (p: { amount: number }) => `Pay ${rupees(p.amount)}`,
+    repairCables: 'Repair the cables',
+    close: 'Close',
+    back: 'Back',
+    dismiss: 'Dismiss',
+    giveUp: 'Cancel',
+    show: 'Show',
+  },
+  doors: {
+    room: 'Show it to a room',
+    learn: 'Learn it step by step',
+    own: 'Test my own system',
+    systems: 'Other systems',
+    free: 'Open the playground',
+  },
+};
+
+export type OpeningMessages = typeof en;

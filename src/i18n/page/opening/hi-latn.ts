@@ -1,0 +1,74 @@
+import { rupees } from '../../format.ts';
+import { inWords } from '../../grammar/hi-latn.ts';
+import type { OpeningMessages } from './en.ts';
+
+export const hiLatn: OpeningMessages = {
+  opening: {
+    hello: 'Ek wallet, do phones, paanch replicas. Har replica data ki ek copy hai.',
+    agree: (p) =>
+      `${p.payer} ne ${rupees(p.amount)} pay kiye. Sab replicas mel khaate hain. ${p.reader} ko ${rupees(p.sees)} dikhe.`,
+    agreePays: (p) =>
+      `${p.payer} ka ${rupees(p.amount)} ka payment chal raha hai. Leader baaki replicas se pooch raha hai.`,
+    agreePaid: (p) => `${p.payer} ne ${rupees(p.amount)} pay kiye. Sab replicas mel khaate hain.`,
+    agreeNoAnswer: (p) => `${p.payer} ko abhi jawab nahi mila. Payment hua ya nahi, pata nahi.`,
+    agreeRefused: (p) => `${p.payer} ke payment ko mana kar diya gaya. Paise nahi kate.`,
+    cut: 'South Mumbai ko alag kijiye. Teenon chamakti cables ke upar se ungli kheenchiye.',
+    severed: 'Network kat gaya: yeh partition hai.',
+    parted: (p) =>
+      `Network kat gaya: yeh partition hai. ${inWords(p.of)} mein se ${inWords(p.decide).toLowerCase()} (majority) faisla le sakte hain, baaki ${inWords(p.cannot).toLowerCase()} nahi.`,
+    partedNobody: (p) =>
+      `Network kat gaya: yeh partition hai. ${inWords(p.of)} ki majority kisi taraf nahi, isliye koi faisla nahi le sakta.`,
+    partedLeaderLost: 'Leader minority mein reh gaya. Majority naya leader chunegi.',
+    ask: 'Ab south mein Asha ke phone se payment kijiye.',
+    refused: (p) => `${p.place} ko majority nahi mili, isliye usne payment se mana kar diya.`,
+    refusing: (p) => `${p.place} baaki replicas tak pahunchne ki koshish kar raha hai.`,
+    refusedPending: (p) => `Jawab nahi aaya: ${p.place} ko time par majority nahi mili.`,
+    engineersCp: '(Yeh CP mode hai: sahi jawab, warna mana.)',
+    decided: (p) =>
+      `${p.name} ka ${rupees(p.amount)} ka payment ho gaya: ${p.side} mein ${p.of} mein se ${p.copies} replicas hain, yaani majority.`,
+    engineersAp: '(Yeh AP mode hai: jawab zaroor.)',
+    rule: 'Wahi partition, wahi taps. Agar database hamesha jawab de, toh kya hoga?',
+    replay: 'Network wahi hai. Sirf mode badla hai.',
+    bothToldYes: 'Dono sides ne alag-alag haan keh di: split brain, ek violation.',
+    repair: 'Ab cables repair kijiye.',
+    repairing: 'Partition khatam hua. Replicas aapas mein hisaab mila rahe hain.',
+    settled: (p) =>
+      `Last write wins: ab har replica mein ${rupees(p.left)} hain. ${p.name} ka ${rupees(p.amount)} ka payment confirm hokar bhi mit gaya.`,
+    settledNothingLost: (p) =>
+      `Ab har replica mein ${rupees(p.left)} hain. Jo confirm hua tha, woh sab bacha hai.`,
+    end: 'Network partition mein ya toh har jawab sahi hoga (CP), ya har request ka jawab milega (AP).',
+    endNot: 'Dono saath nahi. Yahi CAP hai.',
+    letters: [
+      { term: 'Consistency', gloss: 'linearizable, jaise ek hi copy ho' },
+      { term: 'Availability', gloss: 'har chalu replica jawab deta hai' },
+      { term: 'Partition tolerance', gloss: 'system network ka katna jhel leta hai' },
+    ],
+  },
+  bets: {
+    paid: 'Payment hoga?',
+    left: 'Aakhir mein kitna?',
+    yes: 'Haan',
+    no: 'Nahi',
+    right: (p) => `Aapne sahi kaha: ${p.right}.`,
+    wrong: (p) => `Aapne kaha: ${p.said}. Nateeja: ${p.right}.`,
+  },
+  buttons: {
+    next: 'Aage',
+    skip: 'Skip',
+    cutForMe: 'Mere liye kaat dijiye',
+    payAmount: (p) => `Pay ${rupees(p.amount)}`,
+    repairCables: 'Cables repair kijiye',
+    close: 'Band kijiye',
+    back: 'Wapas',
+    dismiss: 'Hata dijiye',
+    giveUp: 'Cancel',
+    show: 'Dikhaiye',
+  },
+  doors: {
+    room: 'Projector par dikhaiye',
+    learn: 'Step by step seekhiye',
+    own: 'Apna system test kijiye',
+    systems: 'Aur systems dekhiye',
+    free: 'Playground kholiye',
+  },
+};

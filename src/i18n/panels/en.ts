@@ -1,0 +1,112 @@
+/** Messages for the About and Keys panels. */
+import { exactSeconds, moment } from '../format.ts';
+import { valueNouns, money } from '../datatypes/en.ts';
+import type { ValueKind } from '../datatypes/record.ts';
+import type { ValueNounsEn } from '../datatypes/en.ts';
+
+const written = (it: ValueNounsEn) => ({
+  /** Menu entries other than those that the panels define. */
+  menu: {
+    replay: 'Replay the introduction',
+    /** Section headings of the More menu. */
+    used: 'Used last',
+    look: 'Look closer',
+    change: 'Change it',
+    test: 'Test it',
+    page: 'This page',
+  },
+  choices: {
+    theme: 'Colours',
+    themes: { system: 'As the device', light: 'Light', dark: 'Dark' },
+    sound: 'Sound',
+    soundMeans: 'A snip, a thud, a chime',
+    fullscreen: 'Full screen',
+  },
+  about: {
+    title: 'About this run',
+    /** Warns that the scenario has injected bugs, listed by name. */
+    broken: (p: { bugs: readonly string[] }) =>
+      `Injected bugs: ${p.bugs.join(', ')}. A correct system does not do this.`,
+    real: (p: { system: string }) =>
+      `No film: a ${p.system} cluster runs in this page, message by message. Every number is measured from it.`,
+    chosen: 'Chosen by us',
+    seed: 'Seed',
+    rule: 'Mode',
+    hash: (p: { at: number }) => `Hash at ${exactSeconds(p.at)}\u00a0s`,
+    hashMeans: (p: { at: number }) =>
+      `On the command line “simulate” prints the same with --until ${exactSeconds(p.at)}s.`,
+    revision: 'Engine revision',
+    replicas: 'Replicas',
+    start: (p: { amount: number }) =>
+      it === money ? `The wallet starts with ${it.sum(p.amount)}.` : it.began(p.amount),
+    timeline: 'What the scenario itself does',
+    acts: 'Interventions, in order',
+    noActs: 'Nothing yet.',
+    act: {
+      cut: (p: { at: number; what: string }) => `${moment(p.at)}: cut ${p.what}`,
+      heal: (p: { at: number; what: string }) => `${moment(p.at)}: repaired ${p.what}`,
+      pay: (p: { at: number; who: string; amount: number }) =>
+        `${moment(p.at)}: ${p.who} ${it.did('pay', p.amount)}`,
+      check: (p: { at: number; who: string }) =>
+        `${moment(p.at)}: ${p.who} ${it === money ? 'checked' : 'looked'}`,
+      fault: (p: { at: number; what: string }) => `${moment(p.at)}: ${p.what}`,
+      add: (p: { at: number; who: string; amount: number }) =>
+        `${moment(p.at)}: ${p.who} ${it.did('add', p.amount)}`,
+      set: (p: { at: number; who: string; amount: number }) =>
+        `${moment(p.at)}: ${p.who} ${it.did('write', p.amount)}`,
+    },
+    pinned:
+      'The opening’s seed is picked so that the leader sits in the north. Its delays and timeouts are drawn from it; the amounts and the scripted taps are ours.',
+    drawn: 'Delays and timeouts are drawn from the seed.',
+    another: 'Another seed',
+    notice: 'Licences and credits',
+    same: 'The same seed and the same interventions give the same hash on every machine.',
+  },
+  /** Messages for replacing the current run with a link or a file. */
+  system: {
+    link: 'Paste a link somebody shared',
+    open: 'Open',
+    file: 'Open a scenario or a run as a file',
+    fileMeans: 'A JSON file, as the command “simulate” reads it. It never leaves this device.',
+    stays: 'What runs now stays until the new one has been read without errors.',
+  },
+  /** Messages for presenter view. */
+  room: {
+    means: 'Full screen, light and large. A clicker leads through it.',
+  },
+  keys: {
+    title: 'Keys',
+    on: 'Single keys switched on',
+    list: {
+      enter: 'the glowing button',
+      cuts: (p: { clauses: string }) => `cut: ${p.clauses}`,
+      zero: 'repair all',
+      m: 'change the mode',
+      pay: `${it.crowd} from the first / second phone`,
+      undo: 'undo',
+      redo: 'redo',
+      space: 'play or pause',
+      step: 'one step back / forward',
+      leap: 'to the answer, or new leader, before / after',
+      beside: 'side by side, and back',
+      a: 'Auto speed',
+      zoom: 'map closer / farther',
+      pan: 'move a closer map; with the mouse: Shift and drag',
+      whole: 'the whole map',
+      escape: 'close, or cancel a drag',
+    },
+    clicker: 'Clicker, when shown to a room',
+    clicks: {
+      next: 'on: the glowing button, or the next thing that happened',
+      back: 'back to the one before',
+      dark: 'dark screen; any key brings it back',
+      again: 'start again',
+      leave: 'leave room view',
+    },
+    names: { space: 'Space', enter: 'Enter', escape: 'Esc', home: 'Home' },
+  },
+});
+
+export type PanelMessages = ReturnType<typeof written>;
+export const about = (name: ValueKind): PanelMessages => written(valueNouns[name]);
+export const en = about('rupees');

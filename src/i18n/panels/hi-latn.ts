@@ -1,0 +1,105 @@
+import { exactSeconds, moment } from '../format.ts';
+import type { PanelMessages } from './en.ts';
+import { valueNouns, money } from '../datatypes/hi-latn.ts';
+import type { ValueKind } from '../datatypes/record.ts';
+import type { ValueNounsHi } from '../datatypes/hi.ts';
+
+const written = (it: ValueNounsHi): PanelMessages => ({
+  menu: {
+    replay: 'Intro phir dekhiye',
+    used: 'Haal mein khole',
+    look: 'Aur paas se dekhiye',
+    change: 'Kuch badaliye',
+    test: 'Test kijiye',
+    page: 'Yeh page',
+  },
+  choices: {
+    theme: 'Theme',
+    themes: { system: 'Device jaisa', light: 'Light', dark: 'Dark' },
+    sound: 'Sound',
+    soundMeans: 'Ek snip, ek thud, ek chime',
+    fullscreen: 'Full screen',
+  },
+  about: {
+    title: 'Is run ke baare mein',
+    broken: (p) => `Injected bugs: ${p.bugs.join(', ')}. Sahi system aisa nahi karta.`,
+    real: (p) =>
+      `Yeh recording nahi hai: is page mein ${p.system} cluster chal raha hai, ek-ek message. Har number wahin se naapa gaya hai.`,
+    chosen: 'Jo humne chuna',
+    seed: 'Seed',
+    rule: 'Mode',
+    hash: (p) => `${exactSeconds(p.at)}\u00a0s par hash`,
+    hashMeans: (p) =>
+      `Command line par “simulate” --until ${exactSeconds(p.at)}s ke saath yahi hash deta hai.`,
+    revision: 'Engine revision',
+    replicas: 'Replicas',
+    start: (p) =>
+      it === money ? `Wallet ${it.sum(p.amount)} se shuru hota hai.` : it.began(p.amount),
+    timeline: 'Scenario khud kya karta hai',
+    acts: 'Interventions, order se',
+    noActs: 'Abhi kuch nahi.',
+    act: {
+      cut: (p) => `${moment(p.at)}: Cut: ${p.what}`,
+      heal: (p) => `${moment(p.at)}: Repair: ${p.what}`,
+      pay: (p) =>
+        `${moment(p.at)}: ${p.who} ka ${it === money ? `${it.sum(p.amount)} ka payment` : it.deed('pay', p.amount)}`,
+      check: (p) =>
+        `${moment(p.at)}: ${p.who} ka ${it === money ? 'balance check' : it.nouns.check}`,
+      fault: (p) => `${moment(p.at)}: ${p.what}`,
+      add: (p) =>
+        `${moment(p.at)}: ${p.who} ka ${it === money ? `${it.sum(p.amount)} ka deposit` : it.deed('add', p.amount)}`,
+      set: (p) =>
+        `${moment(p.at)}: ${p.who} ka ${it === money ? `${it.sum(p.amount)} write` : it.deed('write', p.amount)}`,
+    },
+    pinned:
+      'Opening ka seed aise chuna hai ki leader north mein ho. Delays aur timeouts usi se nikalte hain; amounts aur scripted taps hamare hain.',
+    drawn: 'Delays aur timeouts seed se nikalte hain.',
+    another: 'Doosra seed',
+    notice: 'Licence aur credits',
+    same: 'Wahi seed, wahi interventions: har machine par wahi hash.',
+  },
+  system: {
+    link: 'Kisi ka share kiya link paste kijiye',
+    open: 'Kholiye',
+    file: 'Scenario ya run ki file kholiye',
+    fileMeans: 'JSON file, jaise “simulate” command padhti hai. Yeh is device se bahar nahi jaati.',
+    stays: 'Jab tak nayi file theek na ho, purana chalta rahega.',
+  },
+  room: {
+    means: 'Full screen, halka rang, bade akshar. Clicker se chalaiye.',
+  },
+  keys: {
+    title: 'Keys',
+    on: 'Ek key wale shortcuts',
+    list: {
+      enter: 'chamakta button',
+      cuts: (p) => `kaatiye: ${p.clauses}`,
+      zero: 'sab repair',
+      m: 'mode badaliye',
+      pay: `pehle / doosre phone se ${it.act}`,
+      undo: 'undo',
+      redo: 'redo',
+      space: 'play ya pause',
+      step: 'ek step peeche / aage',
+      leap: 'pichhle / agle jawab ya naye leader par',
+      beside: 'saath-saath, aur wapas',
+      a: 'Auto speed',
+      zoom: 'map bada / chhota',
+      pan: 'bada kiya hua map khiskaiye; mouse se: Shift aur drag',
+      whole: 'poora map',
+      escape: 'band kijiye, ya cut chhod dijiye',
+    },
+    clicker: 'Clicker, projector par dikhate time',
+    clicks: {
+      next: 'aage: chamakta button, ya agla event',
+      back: 'usse pehle wala event',
+      dark: 'screen kaali; kisi bhi key se wapas',
+      again: 'phir shuru se',
+      leave: 'room view band kijiye',
+    },
+    names: { space: 'Space', enter: 'Enter', escape: 'Esc', home: 'Home' },
+  },
+});
+
+export const about = (name: ValueKind): PanelMessages => written(valueNouns[name]);
+export const hiLatn = about('rupees');

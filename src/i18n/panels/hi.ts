@@ -1,0 +1,100 @@
+import { exactSeconds, moment } from '../format.ts';
+import type { PanelMessages } from './en.ts';
+import { valueNouns, money } from '../datatypes/hi.ts';
+import type { ValueKind } from '../datatypes/record.ts';
+import type { ValueNounsHi } from '../datatypes/hi.ts';
+
+const written = (it: ValueNounsHi): PanelMessages => ({
+  menu: {
+    replay: 'इंट्रो फिर देखिए',
+    used: 'हाल में खोले',
+    look: 'और पास से देखिए',
+    change: 'कुछ बदलिए',
+    test: 'टेस्ट कीजिए',
+    page: 'यह पेज',
+  },
+  choices: {
+    theme: 'थीम',
+    themes: { system: 'डिवाइस जैसा', light: 'लाइट', dark: 'डार्क' },
+    sound: 'साउंड',
+    soundMeans: 'कैंची, धप, घंटी',
+    fullscreen: 'फ़ुल स्क्रीन',
+  },
+  about: {
+    title: 'इस रन के बारे में',
+    broken: (p) => `Injected bugs: ${p.bugs.join(', ')}। सही सिस्टम ऐसा नहीं करता।`,
+    real: (p) =>
+      `यह रिकॉर्डिंग नहीं है: इस पेज में ${p.system} क्लस्टर चल रहा है, एक-एक मैसेज। हर नंबर वहीं से नापा गया है।`,
+    chosen: 'जो हमने चुना',
+    seed: 'Seed',
+    rule: 'Mode',
+    hash: (p) => `${exactSeconds(p.at)}\u00a0s पर hash`,
+    hashMeans: (p) =>
+      `कमांड लाइन पर “simulate” --until ${exactSeconds(p.at)}s के साथ यही hash देता है।`,
+    revision: 'इंजन रिवीज़न',
+    replicas: 'Replicas',
+    start: (p) => (it === money ? `वॉलेट ${it.sum(p.amount)} से शुरू होता है।` : it.began(p.amount)),
+    timeline: 'सिनेरियो ख़ुद क्या करता है',
+    acts: 'Interventions, क्रम से',
+    noActs: 'अभी कुछ नहीं।',
+    act: {
+      cut: (p) => `${moment(p.at)}: कट: ${p.what}`,
+      heal: (p) => `${moment(p.at)}: रिपेयर: ${p.what}`,
+      pay: (p) => `${moment(p.at)}: ${p.who} का ${it.deed('pay', p.amount)}`,
+      check: (p) => `${moment(p.at)}: ${p.who} ने ${it.state} देखा`,
+      fault: (p) => `${moment(p.at)}: ${p.what}`,
+      add: (p) => `${moment(p.at)}: ${p.who} का ${it.deed('add', p.amount)}`,
+      set: (p) => `${moment(p.at)}: ${p.who} का ${it.deed('write', p.amount)}`,
+    },
+    pinned:
+      'शुरुआत का seed ऐसे चुना है कि leader नॉर्थ में हो। देरी और timeout उसी से निकलते हैं; रकम और तय टैप हमारे हैं।',
+    drawn: 'देरी और timeout seed से निकलते हैं।',
+    another: 'दूसरा seed',
+    notice: 'लाइसेंस और क्रेडिट',
+    same: 'वही seed, वही interventions: हर मशीन पर वही hash।',
+  },
+  system: {
+    link: 'किसी का शेयर किया लिंक पेस्ट कीजिए',
+    open: 'खोलिए',
+    file: 'सिनेरियो या रन की फ़ाइल खोलिए',
+    fileMeans: 'JSON फ़ाइल, जैसे “simulate” कमांड पढ़ती है। यह इस डिवाइस से बाहर नहीं जाती।',
+    stays: 'जब तक नई फ़ाइल ठीक न हो, पुराना चलता रहेगा।',
+  },
+  room: {
+    means: 'फ़ुल स्क्रीन, हल्का रंग, बड़े अक्षर। क्लिकर से चलाइए।',
+  },
+  keys: {
+    title: 'कीबोर्ड',
+    on: 'एक बटन वाले शॉर्टकट',
+    list: {
+      enter: 'चमकता बटन',
+      cuts: (p) => `काटिए: ${p.clauses}`,
+      zero: 'सब रिपेयर',
+      m: 'mode बदलिए',
+      pay: `पहले / दूसरे फ़ोन से ${it.act}`,
+      undo: 'Undo',
+      redo: 'Redo',
+      space: 'चलाना या रोकना',
+      step: 'एक स्टेप पीछे / आगे',
+      leap: 'पिछले / अगले जवाब या नए leader पर',
+      beside: 'साथ-साथ, और वापस',
+      a: 'ऑटो स्पीड',
+      zoom: 'मैप बड़ा / छोटा',
+      pan: 'बड़ा किया हुआ मैप खिसकाइए; माउस से: Shift और ड्रैग',
+      whole: 'पूरा मैप',
+      escape: 'बंद कीजिए, या कट छोड़ दीजिए',
+    },
+    clicker: 'क्लिकर, प्रोजेक्टर पर दिखाते समय',
+    clicks: {
+      next: 'आगे: चमकता बटन, या अगला इवेंट',
+      back: 'उससे पहले वाला इवेंट',
+      dark: 'स्क्रीन काली; किसी भी बटन से वापस',
+      again: 'फिर शुरू से',
+      leave: 'रूम व्यू बंद कीजिए',
+    },
+    names: { space: 'Space', enter: 'Enter', escape: 'Esc', home: 'Home' },
+  },
+});
+
+export const about = (name: ValueKind): PanelMessages => written(valueNouns[name]);
+export const hi = about('rupees');

@@ -1,0 +1,29 @@
+/** Messages for presenter view. */
+import { dailyPriceOf } from '../price/en.ts';
+import { valueNouns } from '../datatypes/en.ts';
+import type { ValueKind } from '../datatypes/record.ts';
+import type { ValueNounsEn } from '../datatypes/en.ts';
+
+const written = (it: ValueNounsEn) => ({
+  leave: 'Leave room view',
+  again: 'Started again.',
+  /** Shown when there is no earlier step. */
+  begins: 'It begins here.',
+  /** Announces what the next key press will do. */
+  next: {
+    cut: (p: { cut: string }) => `Next cut: ${p.cut}.`,
+    pay: (p: { who: string; amount: number }) => `Next: ${p.who} ${it.does(it.usual, p.amount)}.`,
+    look: (p: { who: string }) => `Next: ${p.who} looks.`,
+    rule: (p: { rule: string }) => `Next: the same taps, under “${p.rule}”.`,
+    try: (p: { title: string }) => `Next: ${p.title}.`,
+    system: (p: { name: string; about: string }) => `Next: ${p.name}. ${p.about}`,
+    repair: 'Next: everything is repaired.',
+    story: 'Next: the whole story, from its beginning.',
+  },
+  /** Compares the measured latency of the same payment in two modes. */
+  dailyPrice: dailyPriceOf(it),
+});
+
+export type PresenterMessages = ReturnType<typeof written>;
+export const about = (name: ValueKind): PresenterMessages => written(valueNouns[name]);
+export const en = about('rupees');

@@ -1,0 +1,26 @@
+import { dailyPriceOf } from '../price/hi-latn.ts';
+import type { PresenterMessages } from './en.ts';
+import { valueNouns, money } from '../datatypes/hi-latn.ts';
+import type { ValueKind } from '../datatypes/record.ts';
+import type { ValueNounsHi } from '../datatypes/hi.ts';
+
+const written = (it: ValueNounsHi): PresenterMessages => ({
+  leave: 'Bahar',
+  again: 'Phir se shuru.',
+  begins: 'Shuruaat yahin se hai.',
+  next: {
+    cut: (p) => `Ab cut: ${p.cut}.`,
+    pay: (p) =>
+      `Ab ${p.who} ka ${it === money ? `${it.sum(p.amount)} ka payment` : it.deed('pay', p.amount)}.`,
+    look: (p) => `Ab ${p.who} ka sawaal.`,
+    rule: (p) => `Ab wahi taps, mode “${p.rule}”.`,
+    try: (p) => `Ab: ${p.title}.`,
+    system: (p) => `Ab: ${p.name}. ${p.about}`,
+    repair: 'Ab sab kuch repair.',
+    story: 'Ab poori kahani, shuru se.',
+  },
+  dailyPrice: dailyPriceOf(it),
+});
+
+export const about = (name: ValueKind): PresenterMessages => written(valueNouns[name]);
+export const hiLatn = about('rupees');

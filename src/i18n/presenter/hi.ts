@@ -1,0 +1,25 @@
+import { dailyPriceOf } from '../price/hi.ts';
+import type { PresenterMessages } from './en.ts';
+import { valueNouns } from '../datatypes/hi.ts';
+import type { ValueKind } from '../datatypes/record.ts';
+import type { ValueNounsHi } from '../datatypes/hi.ts';
+
+const written = (it: ValueNounsHi): PresenterMessages => ({
+  leave: 'बाहर',
+  again: 'फिर से शुरू।',
+  begins: 'शुरुआत यहीं से है।',
+  next: {
+    cut: (p) => `अब कट: ${p.cut}।`,
+    pay: (p) => `अब ${p.who} का ${it.deed('pay', p.amount)}।`,
+    look: (p) => `अब ${p.who} का सवाल।`,
+    rule: (p) => `अब वही टैप, mode “${p.rule}”।`,
+    try: (p) => `अब: ${p.title}।`,
+    system: (p) => `अब: ${p.name}। ${p.about}`,
+    repair: 'अब सब कुछ रिपेयर।',
+    story: 'अब पूरी कहानी, शुरू से।',
+  },
+  dailyPrice: dailyPriceOf(it),
+});
+
+export const about = (name: ValueKind): PresenterMessages => written(valueNouns[name]);
+export const hi = about('rupees');

@@ -1,0 +1,28 @@
+/** Describes the latency that CP costs when there is no partition. */
+import { duration } from '../format.ts';
+import type { ValueNouns } from '../datatypes/record.ts';
+
+/**
+ * A payment's latency in microseconds, in the mode that waits for peers (`right`) and the one that does not
+ * (`quick`).
+ */
+export interface DailyPrice {
+  readonly right: number;
+  readonly quick: number;
+  /** True if the network is whole now but was partitioned earlier. */
+  readonly wasCut: boolean;
+}
+
+/** Formats a second duration, omitting its unit if `first` has the same: "3" after "68 ms", but "0.9 s". */
+function after(first: string, micros: number): string {
+  const [number = '', unit] = duration(micros).split('\u00a0');
+  return first.endsWith(`\u00a0${unit}`) ? number : `${number}\u00a0${unit}`;
+}
+
+export const dailyPriceOf =
+  ({ one }: Pick<ValueNouns, 'one'>) =>
+  ({ right, quick, wasCut }: DailyPrice): string => {
+    const slow = duration(right);
+    const today = wasCut ? 'The partition is over.' : 'No partition.';
+    return `${today} CP still costs latency: ${slow} per ${one}, against ${after(slow, quick)} for AP.`;
+  };

@@ -1,0 +1,151 @@
+/** Error messages for invalid links and files, one per problem kind. Shared by the page and the CLI. */
+import { duration, kilometres, shortTime } from './format.ts';
+import type { ProblemMessages } from './problems/en.ts';
+
+/** A problem as reported by the share and scenario modules. */
+export interface ProblemLike {
+  readonly kind: string;
+  /** Dotted path of the field, or '' for the whole document. */
+  readonly field: string;
+  readonly parameters: Readonly<Record<string, string | number>>;
+}
+
+/** Formats a field's number for display. `isTime` is true if the value is in microseconds. */
+export type Amount = (value: number, isTime: boolean) => string;
+
+/** Formats microseconds, keeping the decimals of a time that is not a whole number of milliseconds. */
+export const exactTime = (micros: number): string =>
+  micros % 1000 === 0 ? duration(micros) : `${micros / 1000}\u00a0ms`;
+
+/** Formats a number as written in the file, followed by a readable duration if it is a time. */
+const asWritten: Amount = (value, isTime) =>
+  isTime && value !== 0 ? `${value} (${exactTime(value)})` : String(value);
+
+/** Describes a problem in one sentence that names the field. */
+export function problemText(
+  problems: ProblemMessages,
+  problem: ProblemLike,
+  amount = asWritten,
+): string {
+  const { parameters } = problem;
+  const text = (name: string): string => String(parameters[name] ?? '?');
+  const field = problem.field === '' ? problems.whole : problem.field;
+  switch (problem.kind) {
+    case 'not-json':
+      return flawText(problems, text('why'), text('found'));
+    case 'not-a-link':
+    case 'unknown-version':
+    case 'damaged':
+      return problems[problem.kind];
+    case 'too-busy':
+      return problems['too-busy']({ field, limit: text('limit') });
+    case 'too-large':
+      return problems['too-large']({ field, most: mostText(problems, problem) });
+    case 'wrong-type':
+    case 'out-of-range': {
+      const expected = text('expected');
+      // Report an empty number field as missing and an empty list as too few, not as type or limit errors.
+      if (parameters['received'] === 'NaN') return problems.missing({ field });
+      if (expected === 'some') return problems['too-few']({ field });
+      const isTime = expected.endsWith('µs');
+      const given = String(parameters['received'] ?? '');
+      const received = of(problems.expected.codes, given) ?? given;
+      return problems.unfit({
+        field,
+        expected: expectedText(problems, expected, amount),
+        received: /^-?\d+(\.\d+)?$/.test(received) ? amount(Number(received), isTime) : received,
+      });
+    }
+    case 'unknown-field':
+    case 'missing':
+      return problems[problem.kind]({ field });
+    case 'duplicate':
+    case 'unreachable':
+    case 'endless':
+      return problems[problem.kind]({ field, id: text('id') });
+    case 'not-served':
+      return problems[problem.kind]({
+        field,
+        service: text('service'),
+        key: text('key'),
+        act: text('act'),
+      });
+    case 'unknown-reference': {
+      const what = of(problems.whats, text('what')) ?? text('what');
+      const sentence = problems['unknown-reference']({ field, id: text('id'), what });
+      if (!('choices' in parameters)) return sentence;
+      const values = text('choices');
+      return `${sentence} ${values === '' ? problems.noChoices : problems.choices({ values })}`;
+    }
+    case 'too-many-copies':
+      return problems['too-many-copies']({ field, level: text('level'), of: text('of') });
+    case 'contradicts': {
+      const sentence = of(problems.contradictions, text('how')) ?? problems.contradicts;
+      return sentence({ field, with: text('with') });
+    }
+    default:
+      return problems.other({ field });
+  }
+}
+
+/** Looks up an untrusted key, ignoring inherited properties. */
+const of = <T extends object>(catalogue: T, name: string): T[keyof T] | undefined =>
+  Object.hasOwn(catalogue, name) ? catalogue[name as keyof T] : undefined;
+
+function flawText(problems: ProblemMessages, why: string, found: string): string {
+  const flaw = of(problems.flaws, why) ?? problems['not-json'];
+  return typeof flaw === 'string' ? flaw : flaw({ found });
+}
+
+function mostText({ most }: ProblemMessages, { field, parameters }: ProblemLike): string {
+  const counted =
+    of(most, String(parameters['of'])) ?? (field === '' ? most.characters : most.items);
+  return counted({ limit: String(parameters['limit']) });
+}
+
+/** Describes what was expected: a limit, a named type, or a set of values such as ("cp" | "ap"). */
+function expectedText(
+  { expected: messages }: ProblemMessages,
+  code: string,
+  amount: Amount,
+): string {
+  const limit = /^([<>]=)(-?\d+(?:\.\d+)?)( µs)?$/.exec(code);
+  if (!limit) {
+    const values = code.replace(/[()"]/g, '').replaceAll(' | ', ', ');
+    return (
+      of(messages.codes, code) ?? (values.includes(', ') ? messages.oneOf({ values }) : values)
+    );
+  }
+  const value = amount(Number(limit[2]), limit[3] !== undefined);
+  return limit[1] === '>=' ? messages.atLeast({ value }) : messages.atMost({ value });
+}
+
+/** A warning about a scenario file: its kind and parameters. */
+export interface WarningLike {
+  readonly kind: string;
+  readonly parameters: Readonly<Record<string, string | number>>;
+}
+
+/** Display name lookups for sites and links. */
+type NameOf = Readonly<Record<'place' | 'fibre', (id: string) => string>>;
+
+/** Describes a warning: a setting that is valid but probably unintended. */
+export function fileWarningText(
+  { doubts, other }: ProblemMessages,
+  { kind, parameters }: WarningLike,
+  nameOf: NameOf = { place: (id) => id, fibre: (id) => id },
+): string {
+  const place = (name: string): string => nameOf.place(String(parameters[name]));
+  const time = (name: string): string => exactTime(Number(parameters[name]));
+  const said = {
+    a: place('a'),
+    fibre: nameOf.fibre(String(parameters['fibre'])),
+    name: String(parameters['name']),
+    b: place('b'),
+    km: kilometres(Number(parameters['km'])),
+    given: time('given'),
+    least: shortTime(Number(parameters['least'])),
+    perhaps: 'perhaps' in parameters ? time('perhaps') : '',
+  };
+  return of(doubts, kind)?.(said) ?? other({ field: kind });
+}

@@ -1,0 +1,137 @@
+import { hiLatn as revisions } from '../revisions/hi-latn.ts';
+import type { ProblemMessages } from './en.ts';
+
+/** Ends a warning with a suggested value, or with a full stop if there is none. */
+const isIt = ({ perhaps }: { readonly perhaps: string }): string =>
+  perhaps === '' ? '.' : `; kya ${perhaps} likhna tha?`;
+
+export const hiLatn: ProblemMessages = {
+  link: (p) => `Yeh link nahi khul sakta. ${p.reason} Aapka run waisa hi hai.`,
+  file: (p) => `Yeh file nahi khul sakti. ${p.reason} Aapka run waisa hi hai.`,
+  whole: 'poori file',
+  line: (p) => `line ${p.line}`,
+  column: (p) => `line ${p.line}, column ${p.column}`,
+  'not-json': 'Text JSON nahi hai.',
+  flaws: {
+    empty: 'File khaali hai.',
+    beginning: (p) => `Scenario { se shuru hota hai, “${p.found}” se nahi.`,
+    'cut-off':
+      'Sab kuch band hone se pehle hi text khatam ho jaata hai: file adhoori hai, ya koi } ya ] chhoot gaya. Poori file dobara copy kijiye.',
+    more: (p) => `Scenario “${p.found}” se pehle khatam ho jaata hai; aage ka text hataiye.`,
+    comma: (p) => `“${p.found}” se pehle comma chhoot gaya.`,
+    colon: (p) => `“${p.found}” se pehle colon (:) chhoot gaya.`,
+    closing: (p) => `Is ${p.found} se pehle ${p.found === '}' ? ']' : '}'} chhoot gaya.`,
+    nothing: (p) => `“${p.found}” se pehle koi value ya field chhoot gaya.`,
+    'curly-quotes': 'Curly quotes (“ ”) ki jagah seedhe quotes (") likhiye.',
+    'single-quotes': 'Single quotes ki jagah double quotes (") likhiye.',
+    'doubled-quotes':
+      'Quotes do-do baar hain, jaise spreadsheet mein hote hain. Har "" ki jagah " likhiye, aur poori line ke bahar ke quotes hataiye.',
+    'inner-quotes': (p) =>
+      `Text “${p.found}” se pehle khatam ho jaata hai. Text ke andar quote ko \\" likhiye.`,
+    'open-quotes': 'Is text ka aakhri quote usi line mein nahi hai.',
+    'open-comment': 'Yeh comment khatam nahi hota; iske baad */ likhiye.',
+    'bare-name': (p) => `${p.found} ko quotes mein likhiye: "${p.found}".`,
+    'bare-unit': 'Unit wala time quotes mein likhiye, jaise "15 ms".',
+    number: (p) =>
+      `“${p.found}” yahan number nahi hai. 0.05 ya 15000 jaisa likhiye: point ke saath, beech mein comma ya space nahi, aage 0 ya + nahi.`,
+    word: (p) =>
+      `“${p.found}” koi value nahi hai. Number, quotes mein text, true ya false likhiye.`,
+    escape: '\\ se yahan special character shuru hota hai. Sirf \\ ke liye \\\\ likhiye.',
+  },
+  'too-busy': (p) =>
+    `${p.field}: isse har second ${p.limit} se zyada messages banenge, itna hum nahi chalate.`,
+  'too-large': (p) => `${p.field} bahut bada hai; zyada se zyada ${p.most}.`,
+  most: {
+    characters: (p) => `${p.limit} characters`,
+    items: (p) => `${p.limit} entries`,
+    levels: (p) => `${p.limit} brackets, ek ke andar ek`,
+    operations: (p) => `ek run mein ${p.limit} reads aur writes`,
+    here: (p) => p.limit,
+  },
+  unfit: (p) => `${p.field} mein chahiye: ${p.expected}${p.received && `; ${p.received} nahi`}.`,
+  expected: {
+    atLeast: (p) => `kam se kam ${p.value}`,
+    atMost: (p) => `zyada se zyada ${p.value}`,
+    oneOf: (p) => `inmein se ek: ${p.values}`,
+    codes: {
+      id: 'letters, digits, khaali jagah, - aur _, zyada se zyada 40, pehla letter ya digit',
+      word: 'a se z tak ke letters, digits, - aur _, zyada se zyada 40, pehla letter ya digit',
+      key: 'a se z tak ke letters, digits, -, _ aur :, zyada se zyada 64, pehla letter ya digit',
+      title: 'ek line ka text, zyada se zyada 60 characters',
+      line: 'ek line ka text, bina control characters ke',
+      whole: 'whole number',
+      µs: 'poore microseconds',
+      time: 'us, ms, s, min ya h mein time, jaise "15 ms", ya microseconds ka number, jaise 15000',
+      patience:
+        'time, jaise "15 ms", kabhi nahi ke liye 0, ya read latency ka percentile, jaise "99p"',
+      share: '0 se 1 tak, zyada se zyada chhe decimals',
+      level: 'level, jaise ONE, QUORUM ya ALL, ya replicas ki ginti',
+      'set-path': 'fibres.ID.loss, fibres.ID.extra ya hosts.ID.disk',
+      number: 'number',
+      string: 'text',
+      boolean: 'true ya false',
+      Array: 'list',
+      Object: 'fields ka group',
+    },
+  },
+  'too-few': (p) => `${p.field}: kam se kam ek chahiye.`,
+  'unknown-field': (p) => `${p.field} field ko hum nahi jaante.`,
+  missing: (p) => `${p.field} nahi mila.`,
+  duplicate: (p) => `${p.field}: “${p.id}” do baar aaya hai.`,
+  whats: {
+    calls: 'call',
+    'service-host': 'is service ka host',
+    'timeline-entry': 'timeline ki entry',
+  },
+  'unknown-reference': (p) => `${p.field}: ${p.what} “${p.id}” yahan nahi hai.`,
+  choices: (p) => `Inmein se chuniye: ${p.values}.`,
+  noChoices: 'Is scenario mein ek bhi nahi hai.',
+  unreachable: (p) => `${p.field}: “${p.id}” ko baaki se koi cable nahi jodti.`,
+  endless: (p) =>
+    `${p.field} wapas stage “${p.id}” par le jaata hai, isliye payment shayad kabhi khatam na ho. Call retry karni ho toh backoff likhiye.`,
+  'not-served': (p) =>
+    `${p.field}: service “${p.service}” mein “${p.key}” naam ki aisi koi key nahi hai jis par ${p.act} chale.`,
+  'too-many-copies': (p) =>
+    `${p.field}: quorum ke liye ${p.level} replicas chahiye, par hain sirf ${p.of}.`,
+  contradicts: (p) => `${p.field} aur ${p.with} saath mein nahi ho sakte.`,
+  contradictions: {
+    above: (p) => `${p.field} ki value ${p.with} se zyada hai.`,
+    below: (p) => `${p.field} ki value ${p.with} se kam hai.`,
+    same: (p) => `${p.field} aur ${p.with} ek hi hain; do alag chahiye.`,
+    differ: (p) => `${p.field} aur ${p.with} ek hi hone chahiye.`,
+    lengths: (p) => `${p.field} aur ${p.with} mein entries barabar honi chahiye.`,
+    together: (p) => `${p.field} aur ${p.with} saath aate hain: dono likhiye, ya koi nahi.`,
+    either: (p) => `${p.field} aur ${p.with} mein se ek hi likhiye.`,
+    'nobody-keeps': (p) =>
+      `${p.field} mein "outside" hai, aur clients ${p.with} mein har machine se poochte hain: replica banne ke liye koi machine nahi bachti.`,
+  },
+  other: (p) => `${p.field} sahi nahi hai.`,
+  doubts: {
+    'too-fast': (p) =>
+      `${p.a}–${p.b}, ${p.km}: fibre mein ek taraf kam se kam ${p.least} lagte hain${isIt(p)}`,
+    'no-time': (p) =>
+      `${p.given} mein jawab nahi aa sakta: round trip mein kam se kam ${p.least} lagte hain${isIt(p)}`,
+    'no-leader': (p) =>
+      `${p.given} mein leader nahi chuna ja sakta: majority tak round trip mein kam se kam ${p.least} lagte hain${isIt(p)}`,
+    exchanged: (p) =>
+      `${p.a} se ${p.b} ki doori ${p.km} banti hai; kya uske lat aur lon aapas mein badal gaye hain?`,
+    'too-short': (p) => `Poora run ${p.given} ka hai${isIt(p)}`,
+    'in-vain': (p) =>
+      `${p.given} par har cable repair ho jaati hai, pehli request se bhi pehle${isIt(p)}`,
+    'too-soon': (p) => `Yeh shuru hone ke ${p.given} baad hai${isIt(p)}`,
+    'heals-early': (p) =>
+      `${p.fibre} yahan repair hoti hai, par katti baad mein hai, ${p.given} par.`,
+    twice: (p) =>
+      `“${p.name}” yahan do baar hai, alag-alag value ke saath; aakhri wali maani gayi.`,
+  },
+  doubted: (p) =>
+    p.others === '0'
+      ? `${p.first} “${p.editor}” mein yeh field dikhega.`
+      : `${p.first} “${p.editor}” mein yeh dikhega; aise aur fields: ${p.others}.`,
+  skipped: (p) =>
+    `${p.n === 1 ? '1 request nahi bheji gayi:' : `${p.n} requests nahi bheji gayi. Pehli:`} ${p.who} ki, ${p.at} par. Client ek baar mein ek hi jawab ka wait karta hai, isliye requests baad mein bhejiye, ya doosre clients se.`,
+  revisions,
+  'not-a-link': 'Yeh hamara link nahi lagta.',
+  'unknown-version': 'Yeh is page ke naye version se bana hai.',
+  damaged: 'Yeh kharab ya adhoora pahuncha hai.',
+};

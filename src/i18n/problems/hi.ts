@@ -1,0 +1,127 @@
+import { hi as revisions } from '../revisions/hi.ts';
+import type { ProblemMessages } from './en.ts';
+
+/** Ends a warning with a suggested value, or with a full stop if there is none. */
+const isIt = ({ perhaps }: { readonly perhaps: string }): string =>
+  perhaps === '' ? '।' : `; क्या ${perhaps} लिखना था?`;
+
+export const hi: ProblemMessages = {
+  link: (p) => `यह लिंक नहीं खुल सकता। ${p.reason} आपका रन वैसा ही है।`,
+  file: (p) => `यह फ़ाइल नहीं खुल सकती। ${p.reason} आपका रन वैसा ही है।`,
+  whole: 'पूरी फ़ाइल',
+  line: (p) => `लाइन ${p.line}`,
+  column: (p) => `लाइन ${p.line}, कॉलम ${p.column}`,
+  'not-json': 'टेक्स्ट JSON नहीं है।',
+  flaws: {
+    empty: 'फ़ाइल ख़ाली है।',
+    beginning: (p) => `सिनेरियो { से शुरू होता है, “${p.found}” से नहीं।`,
+    'cut-off':
+      'सब कुछ बंद होने से पहले ही टेक्स्ट ख़त्म हो जाता है: फ़ाइल अधूरी है, या कोई } या ] छूट गया। पूरी फ़ाइल दोबारा कॉपी कीजिए।',
+    more: (p) => `सिनेरियो “${p.found}” से पहले ख़त्म हो जाता है; आगे का टेक्स्ट हटाइए।`,
+    comma: (p) => `“${p.found}” से पहले कॉमा छूट गया।`,
+    colon: (p) => `“${p.found}” से पहले कोलन (:) छूट गया।`,
+    closing: (p) => `इस ${p.found} से पहले ${p.found === '}' ? ']' : '}'} छूट गया।`,
+    nothing: (p) => `“${p.found}” से पहले कोई वैल्यू या फ़ील्ड छूट गई।`,
+    'curly-quotes': 'घुमावदार कोट (“ ”) की जगह सीधे कोट (") लिखिए।',
+    'single-quotes': 'सिंगल कोट (\') की जगह डबल कोट (") लिखिए।',
+    'doubled-quotes':
+      'कोट दो-दो बार हैं, जैसे स्प्रेडशीट में होते हैं। हर "" की जगह " लिखिए, और पूरी लाइन के बाहर के कोट हटाइए।',
+    'inner-quotes': (p) => `टेक्स्ट “${p.found}” से पहले ख़त्म हो जाता है। टेक्स्ट के अंदर कोट को \\" लिखिए।`,
+    'open-quotes': 'इस टेक्स्ट का आख़िरी कोट उसी लाइन में नहीं है।',
+    'open-comment': 'यह कमेंट ख़त्म नहीं होता; इसके बाद */ लिखिए।',
+    'bare-name': (p) => `${p.found} को कोट में लिखिए: "${p.found}"।`,
+    'bare-unit': 'यूनिट वाला समय कोट में लिखिए, जैसे "15 ms"।',
+    number: (p) =>
+      `“${p.found}” यहाँ नंबर नहीं है। 0.05 या 15000 जैसा लिखिए: पॉइंट के साथ, बीच में कॉमा या स्पेस नहीं, आगे 0 या + नहीं।`,
+    word: (p) => `“${p.found}” कोई वैल्यू नहीं है। नंबर, कोट में टेक्स्ट, true या false लिखिए।`,
+    escape: '\\ से यहाँ स्पेशल कैरेक्टर शुरू होता है। सिर्फ़ \\ के लिए \\\\ लिखिए।',
+  },
+  'too-busy': (p) => `${p.field}: इससे हर सेकंड ${p.limit} से ज़्यादा मैसेज बनेंगे, इतना हम नहीं चलाते।`,
+  'too-large': (p) => `${p.field} बहुत बड़ा है; ज़्यादा से ज़्यादा ${p.most}।`,
+  most: {
+    characters: (p) => `${p.limit} अक्षर`,
+    items: (p) => `${p.limit} एंट्री`,
+    levels: (p) => `${p.limit} ब्रैकेट, एक के अंदर एक`,
+    operations: (p) => `एक रन में ${p.limit} read और write`,
+    here: (p) => `${p.limit} ही`,
+  },
+  unfit: (p) => `${p.field} में चाहिए: ${p.expected}${p.received && `; ${p.received} नहीं`}।`,
+  expected: {
+    atLeast: (p) => `कम से कम ${p.value}`,
+    atMost: (p) => `ज़्यादा से ज़्यादा ${p.value}`,
+    oneOf: (p) => `इनमें से एक: ${p.values}`,
+    codes: {
+      id: 'अक्षर, अंक, ख़ाली जगह, - और _, ज़्यादा से ज़्यादा 40, पहला अक्षर या अंक',
+      word: 'अंग्रेज़ी अक्षर, अंक, - और _, ज़्यादा से ज़्यादा 40, पहला अक्षर या अंक',
+      key: 'अंग्रेज़ी अक्षर, अंक, -, _ और :, ज़्यादा से ज़्यादा 64, पहला अक्षर या अंक',
+      title: 'एक लाइन का टेक्स्ट, ज़्यादा से ज़्यादा 60 अक्षर',
+      line: 'एक लाइन का टेक्स्ट, बिना control character के',
+      whole: 'पूर्ण संख्या',
+      µs: 'पूरे माइक्रोसेकंड',
+      time: 'us, ms, s, min या h में समय, जैसे "15 ms", या माइक्रोसेकंड की संख्या, जैसे 15000',
+      patience: 'समय, जैसे "15 ms", कभी नहीं के लिए 0, या read latency का percentile, जैसे "99p"',
+      share: '0 से 1 तक, ज़्यादा से ज़्यादा छह दशमलव',
+      level: 'लेवल, जैसे ONE, QUORUM या ALL, या replica की गिनती',
+      'set-path': 'fibres.ID.loss, fibres.ID.extra या hosts.ID.disk',
+      number: 'नंबर',
+      string: 'टेक्स्ट',
+      boolean: 'true या false',
+      Array: 'लिस्ट',
+      Object: 'फ़ील्ड का ग्रुप',
+    },
+  },
+  'too-few': (p) => `${p.field}: कम से कम एक चाहिए।`,
+  'unknown-field': (p) => `${p.field} फ़ील्ड को हम नहीं जानते।`,
+  missing: (p) => `${p.field} नहीं मिला।`,
+  duplicate: (p) => `${p.field}: “${p.id}” दो बार आया है।`,
+  whats: {
+    calls: 'call',
+    'service-host': 'इस सर्विस का host',
+    'timeline-entry': 'timeline की एंट्री',
+  },
+  'unknown-reference': (p) => `${p.field}: ${p.what} “${p.id}” यहाँ नहीं है।`,
+  choices: (p) => `इनमें से चुनिए: ${p.values}।`,
+  noChoices: 'इस सिनेरियो में एक भी नहीं है।',
+  unreachable: (p) => `${p.field}: “${p.id}” को बाक़ी से कोई केबल नहीं जोड़ती।`,
+  endless: (p) =>
+    `${p.field} वापस stage “${p.id}” पर ले जाता है, इसलिए पेमेंट शायद कभी ख़त्म न हो। call दोबारा भेजनी हो तो backoff लिखिए।`,
+  'not-served': (p) =>
+    `${p.field}: सर्विस “${p.service}” में “${p.key}” नाम की ऐसी कोई key नहीं है जिस पर ${p.act} चले।`,
+  'too-many-copies': (p) => `${p.field}: quorum के लिए ${p.level} replica चाहिए, पर हैं सिर्फ़ ${p.of}।`,
+  contradicts: (p) => `${p.field} और ${p.with} साथ में नहीं हो सकते।`,
+  contradictions: {
+    above: (p) => `${p.field} की वैल्यू ${p.with} से ज़्यादा है।`,
+    below: (p) => `${p.field} की वैल्यू ${p.with} से कम है।`,
+    same: (p) => `${p.field} और ${p.with} एक ही हैं; दो अलग चाहिए।`,
+    differ: (p) => `${p.field} और ${p.with} एक ही होने चाहिए।`,
+    lengths: (p) => `${p.field} और ${p.with} में एंट्री बराबर होनी चाहिए।`,
+    together: (p) => `${p.field} और ${p.with} साथ आते हैं: दोनों लिखिए, या कोई नहीं।`,
+    either: (p) => `${p.field} और ${p.with} में से एक ही लिखिए।`,
+    'nobody-keeps': (p) =>
+      `${p.field} में "outside" है, और क्लाइंट ${p.with} में हर मशीन से पूछते हैं: replica बनने के लिए कोई मशीन नहीं बचती।`,
+  },
+  other: (p) => `${p.field} सही नहीं है।`,
+  doubts: {
+    'too-fast': (p) => `${p.a}–${p.b}, ${p.km}: फ़ाइबर में एक तरफ़ कम से कम ${p.least} लगते हैं${isIt(p)}`,
+    'no-time': (p) =>
+      `${p.given} में जवाब नहीं आ सकता: round trip में कम से कम ${p.least} लगते हैं${isIt(p)}`,
+    'no-leader': (p) =>
+      `${p.given} में leader नहीं चुना जा सकता: majority तक round trip में कम से कम ${p.least} लगते हैं${isIt(p)}`,
+    exchanged: (p) => `${p.a} से ${p.b} की दूरी ${p.km} बनती है; क्या उसके lat और lon आपस में बदल गए हैं?`,
+    'too-short': (p) => `पूरा रन ${p.given} का है${isIt(p)}`,
+    'in-vain': (p) => `${p.given} पर हर केबल रिपेयर हो जाती है, पहली रिक्वेस्ट से भी पहले${isIt(p)}`,
+    'too-soon': (p) => `यह शुरू होने के ${p.given} बाद है${isIt(p)}`,
+    'heals-early': (p) => `${p.fibre} यहाँ रिपेयर होती है, पर कटती बाद में है, ${p.given} पर।`,
+    twice: (p) => `“${p.name}” यहाँ दो बार है, अलग-अलग वैल्यू के साथ; आख़िरी वाली मानी गई।`,
+  },
+  doubted: (p) =>
+    p.others === '0'
+      ? `${p.first} “${p.editor}” में यह फ़ील्ड दिखेगी।`
+      : `${p.first} “${p.editor}” में यह दिखेगी; ऐसी और फ़ील्ड: ${p.others}।`,
+  skipped: (p) =>
+    `${p.n === 1 ? '1 रिक्वेस्ट नहीं भेजी गई:' : `${p.n} रिक्वेस्ट नहीं भेजी गईं। पहली:`} ${p.who} की, ${p.at} पर। क्लाइंट एक बार में एक ही जवाब का इंतज़ार करता है, इसलिए रिक्वेस्ट बाद में भेजिए, या दूसरे क्लाइंट से।`,
+  revisions,
+  'not-a-link': 'यह हमारा लिंक नहीं लगता।',
+  'unknown-version': 'यह इस पेज के नए वर्शन से बना है।',
+  damaged: 'यह ख़राब या अधूरा पहुँचा है।',
+};

@@ -1,0 +1,216 @@
+import { count, duration, exactMoment, list, moment } from '../format.ts';
+import type { OperationLabel, ProofMessages } from './en.ts';
+import { plural } from '../grammar/hi-latn.ts';
+import { lostCause } from '../inspector/lost-cause/hi-latn.ts';
+import { valueNouns, money } from '../datatypes/hi-latn.ts';
+import type { ValueKind } from '../datatypes/record.ts';
+import type { ValueNounsHi } from '../datatypes/hi.ts';
+
+/** Names an operation: "Asha ka payment", or "Asha ke payment" before ke, ko and ne. */
+function named({ who, f, amount, at }: OperationLabel, of: 'ka' | 'ke', it: ValueNounsHi): string {
+  const rupee = amount === null ? '' : `${it.before(amount)} ${of} `;
+  return `${who} ${of} ${rupee}${f === 'check' ? 'read' : it.nouns[f]}${at === null ? '' : ` (${exactMoment(at)} par)`}`;
+}
+function cablesCut(fibres: readonly string[]): string {
+  if (fibres.length > 3) return `${count(fibres.length)} cables kati thi`;
+  return `${list(fibres, 'aur')} ${fibres.length === 1 ? 'cable kati thi' : 'cables kati thi'}`;
+}
+
+const written = (it: ValueNounsHi): ProofMessages => {
+  const ka = (deed: OperationLabel): string => named(deed, 'ka', it);
+  const ke = (deed: OperationLabel): string => named(deed, 'ke', it);
+  return {
+    lostCause,
+    good: {
+      lead: 'Linearizable: ek hi order mein har jawab sahi baithta hai. Is order mein har operation ko wahi dikhta hai jo pehle walon ke baad bacha tha.',
+      began: (p) => it.began(p.amount),
+      latest: (p) => `${count(p.of)} mein se aakhiri ${count(p.n)}.`,
+      unheard: 'Phone ko jawab nahi mila, par doosron ko iska asar dikha.',
+      clock:
+        'Yeh order real time ke hisaab se hai: jo operation doosre ke shuru hone se pehle poora hua, woh usse pehle aata hai.',
+      failed: (p) =>
+        `Jo requests fail hui, woh is order mein nahi hain, kyunki unse kuch nahi badla: ${count(p.n)}.`,
+      pending: (p) => `Is order mein abhi aa sakte hain: ${count(p.n)} pending.`,
+      none: 'Abhi kisi ko jawab nahi mila, toh jaanchne ko kuch nahi.',
+    },
+    merged: {
+      notAsked: 'jaancha nahi jaata',
+      lead: 'Yeh data CRDT hai, yaani merge hone wala data, isliye linearizability nahi jaanchi jaati. Har replica un writes se jawab deta hai jo usko mile hain; baad mein sab merge ho jaate hain.',
+      alike: (p) =>
+        `Strong eventual consistency (jin replicas ko wahi writes mile, woh wahi dikhate hain): ${p.n === 0 ? 'abhi jaanchi nahi gayi.' : `${count(p.n)} baar jaanchi, ab tak sahi.`}`,
+      unlike: (p) =>
+        `Do replicas ko wahi writes mile, phir bhi ${exactMoment(p.at)} par unki values alag thi.`,
+      kept: (p) =>
+        p.n === 0
+          ? 'Abhi kuch confirm nahi hua.'
+          : `Confirm hue: ${plural(p.n, it.one, it.many)}. Khoya: kuch nahi.`,
+      lost: (p) =>
+        `Confirm hue: ${plural(p.n, it.one, it.many)}. Jo kisi chalu replica ke paas nahi: ${it.sum(p.lost)}.`,
+      latest: 'Abhi-abhi kya hua',
+      stock: 'Kitna bika, kitna stock tha',
+      enough: (p) => `Kul ${it.sum(p.had)}, biki ${count(p.paid)}.`,
+      worst: (p) =>
+        `Har replica ne apni jaankari se becha; merge hone par stock −${count(p.below)} tak gaya.`,
+      unaware:
+        'Har replica apni jaankari se bechta hai. Yeh baat abhi kisi replica ko pata nahi hai.',
+    },
+    acts: {
+      add: {
+        to: (p) => `${p.what} jodna`,
+        did: (p) => `${p.who} ne list mein joda: ${p.what}`,
+      },
+      off: {
+        to: (p) => `${p.what} hatana`,
+        did: (p) => `${p.who} ne list se hataya: ${p.what}`,
+      },
+      write: { to: (p) => `“${p.what}” likhna`, did: (p) => `${p.who} ne likha: “${p.what}”` },
+      erase: {
+        to: (p) => `letters hatana: ${p.what}`,
+        did: (p) => `${p.who} ne letters hataye: ${p.what}`,
+      },
+    },
+    whoLost:
+      it !== money
+        ? null
+        : {
+            pay: (p) =>
+              `${it.sum(p.amount)} ka nuksaan kiska? ${p.who} ka nahi: aakhir mein wallet se paise kate hi nahi. Nuksaan dukaan ka hai, ya bank ka, agar bank dukaan ko paise de. Dono mein se kiska, yeh run nahi batata.`,
+            add: (p) =>
+              `${it.sum(p.amount)} ka nuksaan kiska? ${p.who} ka: paisa daala gaya tha, par wallet mein nahi hai.`,
+          },
+    picture: 'Kisne kya kiya, time ke order mein',
+    asTable: 'Yahi table mein',
+    bar: {
+      pay: (p) => `${it.deed('pay', p.amount)}: haan, ${it.left(p.left)}`,
+      add: (p) => `${it.deed('add', p.amount)}: haan, ab ${it.sum(p.left)}`,
+      write: (p) => `${it.deed('write', p.amount)}: haan`,
+      check: (p) => `${it.looked}: ${it.sum(p.sees)}`,
+      declined: (p) =>
+        `${it.tried('pay', p.amount)}: sirf ${it === money ? it.left(p.left) : it.sum(p.left)}`,
+      refused: (p) => `${it.tried(p.f, p.amount)}: mana kiya`,
+      noAnswer: (p) => `${it.deed(p.f, p.amount)}: jawab nahi aaya`,
+      nothing: `${it.looked}: kuch nahi mila`,
+    },
+    parts: { misled: 'kahin nahi baithta', origin: 'iska kasoor nahi' },
+    roles: {
+      clash: 'Doosre se takrata hai',
+      origin: 'Iska kasoor nahi: yeh bas unse pehle ka hai',
+    },
+    since: (p) => `yahan se pakka, ${exactMoment(p.at)}`,
+    sinceEvent: (p) => `event ${p.event} se pakka`,
+    process: (p) => `Process ${p.id}`,
+    session: (p) => `Session ${p.id}`,
+    cut: 'network partition',
+    must: {
+      after: (p) => `${ke(p.a)} ko ${ke(p.b)} ke baad aana hoga, kyunki ${list(p.because, 'aur')};`,
+      before: (p) => `par usse pehle bhi, kyunki ${list(p.because, 'aur')}.`,
+    },
+    because: {
+      over: (p) => `${ka(p.b)} shuru hone se pehle ${ka(p.a)} poora ho chuka tha`,
+      saw: (p) => `${p.b.who} ko wahi dikha jo ${ke(p.a)} ke baad bacha tha`,
+      started: (p) => `${ka(p.b)} wahin se shuru hua jahan ${ke(p.a)} ne chhoda tha`,
+      stillSaw: (p) =>
+        it === money
+          ? `${p.a.who} ko ab bhi wahi ${it.sum(p.shown)} dikhe jinko ${ka(p.b)} badal chuka tha`
+          : `${p.a.who} ko ab bhi purana ${it.state} dikha (${it.sum(p.shown)}), jisko ${ka(p.b)} badal chuka tha`,
+      stillStarted: (p) =>
+        it === money
+          ? `${ka(p.a)} ab bhi unhi ${it.sum(p.shown)} se shuru hua jinko ${ka(p.b)} badal chuka tha`
+          : `${ka(p.a)} ab bhi purane se shuru hua (${it.sum(p.shown)}), jisko ${ka(p.b)} badal chuka tha`,
+      missed: (p) =>
+        `${p.c.who} ko ${ka(p.a)} dikhna chahiye tha, phir bhi wahi dikha jo ${ke(p.b)} ke baad bacha tha`,
+    },
+    cause: {
+      label: 'Wajah',
+      died: (p) =>
+        `${it.whose(p)} ka message kati hui ${p.fibre} cable mein kho gaya, isliye ${p.place} ke replica ne ${p.reader} ko uske bina jawab diya.`,
+      unsent: (p) =>
+        `${cablesCut(p.fibres)}, yaani network partition tha: ${p.holder} se ${p.place} ko ${it.whose(p)} ki khabar nahi mili, isliye ${p.place} ke replica ne ${p.reader} ko uske bina jawab diya.`,
+      closed: (p) =>
+        `${p.from} ke messages ${p.to} tak nahi pahunche, isliye ${p.reader} ko jawab dene wale replica ko ${it.whose(p)} ka pata nahi tha.`,
+      apart: (p) =>
+        `Jin replicas ko ${it.whose(p)} ka pata tha aur jis replica ne ${p.reader} ko jawab diya, unke beech network partition tha.`,
+      lag: (p) =>
+        `Wajah partition nahi, replication lag hai: ${it.whose(p)} ka message tab tak ${p.place} ke replica tak nahi pahuncha tha, isliye ${p.reader} ko jawab uske bina mila.`,
+      raced: (p) =>
+        `Wajah partition nahi, race condition hai: replicas ne ${p.reader} ko jawab pehle de diya, ${it.whose(p)} ki khabar unko baad mein mili.`,
+      late: 'Wajah partition nahi, replication lag hai: ek replica ne write milne se pehle jawab de diya.',
+      held: (p) =>
+        `${it.whose(p)} ka message ${p.place} ke bahar roka gaya tha, isliye wahan ke replica ne ${p.reader} ko uske bina jawab diya.`,
+      paused: (p) =>
+        `Ek replica ruka hua tha, isliye ${p.place} ke replica ne ${p.reader} ko ${it.whose(p)} ki khabar ke bina jawab diya.`,
+      skew: (p) =>
+        `Clock skew: last write wins mein aage ke timestamp wali value ne ${it.whose(p)} ko hata diya, isliye ${p.place} ne ${p.reader} ko woh bataya hi nahi.`,
+      lease: (p) =>
+        `Clock drift leader lease ki limit se zyada tha: ${p.place} khud ko ab bhi leader maanta raha, isliye ${p.reader} ko ${it.whose(p)} ke bina jawab mila.`,
+      loss: (p) =>
+        `${it.whose(p)} ka message raaste mein kho gaya, isliye ${p.place} ke replica ne ${p.reader} ko uske bina jawab diya.`,
+      crash: (p) =>
+        `Ek replica crash ho gaya, isliye ${p.place} ke replica ne ${p.reader} ko ${it.whose(p)} ki khabar ke bina jawab diya.`,
+      overload: (p) =>
+        `${p.place} ke replica ki queue bhari thi: usne ${it.whose(p)} ka message drop kar diya aur ${p.reader} ko uske bina jawab diya.`,
+      'lost-hint': (p) =>
+        `${p.place} itni der offline tha ki uske liye ${it.whose(p)} ka hint nahi rakha gaya, isliye ${p.reader} ko jawab uske bina mila.`,
+      splitBrain:
+        'Yeh split brain hai: partition ke dono taraf write accept hua, aur ek ko doosre ka pata nahi tha.',
+      bug: 'Protocol mein hi bug tha.',
+    },
+    fineIf: (p) => `Sab theek hota, agar ${p.b} ko ${it.sum(p.told)} bataya jaata.`,
+    fineIfNo: (p) => `Sab theek hota, agar ${p.b} ko mana kar diya jaata.`,
+    show: 'Woh pal dikhaiye',
+    moment: {
+      died: (p) => `${it.whose(p)} ka message yahin kho gaya. Woh ${p.place} tak pahuncha hi nahi.`,
+      flying: (p) => `${it.whose(p)} ka message abhi ${p.place} ke raaste mein tha.`,
+      unsent: (p) => `${p.place} ko ${it.whose(p)} ka pata nahi tha.`,
+      next: (p) => `${p.reader} ko ab jo jawab milega, usse violation hoga.`,
+    },
+    backTo: (p) => `${exactMoment(p.at)} par wapas`,
+    message: { died: 'yahan khoya', flying: 'raaste mein', unsent: 'pata nahi chala' },
+    at: (p) => `${moment(p.at)} par pakka hua.`,
+    basis: {
+      values: 'Sirf clients ko mile jawabon se jaancha gaya.',
+      versions: 'Clients ko mile jawabon se jaancha gaya, har version ki pehchaan ke saath.',
+      state: 'Replicas ka apna state bhi dekhkar jaancha gaya.',
+    },
+    list: (p) =>
+      p.n === p.of
+        ? `Is run ke violations: ${count(p.of)}`
+        : `${count(p.of)} violations mein se pehle ${count(p.n)}`,
+    lost: 'Lost writes: confirm hue, phir kho gaye',
+    lostFirst: (p) => `Lost writes: ${count(p.of)} mein se pehle ${count(p.n)}`,
+    why: {
+      'no-leader': (p) =>
+        `${p.place} ${p.of} mein se ${plural(p.have, 'replica')} tak pahunchta hai, yaani majority nahi hai. Andaaza lagane ke bajaye usne mana kar diya.`,
+      noLeaderYet: (p) =>
+        `${p.place} ${p.of} mein se ${p.have} replicas tak pahunchta hai, yaani majority hai, par tab tak leader nahi chuna gaya tha.`,
+      'stepped-down': (p) =>
+        `Request doosre replicas ki taraf nikal chuki thi, uske baad ${p.place} ko pata chala ki leader se contact nahi raha. Isliye ${p.place} ko nahi pata ki aage kya hua.`,
+      'no-quorum': (p) =>
+        `${p.place} ke hisaab se chalu replicas: ${p.have}; quorum ke liye chahiye: ${p.need}. Usne bhejne se pehle hi mana kar diya.`,
+      'too-old': (p) => `${p.place} ka data bahut stale, yaani purana, ho chuka hai. Thoda rukiye.`,
+      'partition-limit': (p) =>
+        `${p.place} apni partition limit par hai: baaki ke confirm karne tak aur approve nahi kar sakta.`,
+      'share-limit': (p) =>
+        `Yeh ${p.place} ke apne hisse se zyada hai. Doosre replicas ke paas abhi bacha ho sakta hai.`,
+      'size-limit': (p) =>
+        `Yeh key bhar gayi hai: simulator ismein ${count(p.n)} entries tak hi rakhta hai.`,
+      'timed-out': (p) => `${duration(p.after)} mein jawab nahi aaya. Hua ya nahi, pata nahi.`,
+      noAnswer: (p) => `${duration(p.after)} mein jawab nahi aaya.`,
+      gaveUp: (p) =>
+        `${duration(p.after)} mein quorum se jawab nahi aaya, isliye kuch likha nahi gaya.`,
+      overload: (p) => `${p.place} par overload tha: queue bhari thi, isliye usne mana kar diya.`,
+      mismatch: 'Beech mein value badal gayi thi.',
+      insufficient: (p) => `Sirf ${it === money ? it.left(p.left) : it.sum(p.left)}.`,
+      unsupported: 'Is system mein yeh operation nahi hota.',
+      switched: 'Jawab aane se pehle mode badal diya gaya.',
+      returned:
+        'Doosri taraf se time par jawab nahi aaya. Payment nahi hua; jo kata tha, woh laut aata hai.',
+      'breaker-open':
+        'Request shuru hi nahi hui: circuit breaker open hai, kyunki ek zaroori service jawab nahi de rahi.',
+      'replica-down': (p) => `${p.place} band hai, usne call nahi li.`,
+    },
+  };
+};
+
+export const about = (name: ValueKind): ProofMessages => written(valueNouns[name]);
+export const hiLatn = about('rupees');

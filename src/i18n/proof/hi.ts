@@ -1,0 +1,203 @@
+import { count, duration, exactMoment, list, moment } from '../format.ts';
+import type { OperationLabel, ProofMessages } from './en.ts';
+import { lostCause } from '../inspector/lost-cause/hi.ts';
+import { valueNouns, money } from '../datatypes/hi.ts';
+import type { ValueKind } from '../datatypes/record.ts';
+import type { ValueNounsHi } from '../datatypes/hi.ts';
+
+/** Names an operation: "आशा का पेमेंट", or "आशा के पेमेंट" before के, को and ने. */
+function named({ who, f, amount, at }: OperationLabel, of: 'का' | 'के', it: ValueNounsHi): string {
+  const rupee = amount === null ? '' : `${it.before(amount)} ${of} `;
+  return `${who} ${of} ${rupee}${f === 'check' ? 'read' : it.nouns[f]}${at === null ? '' : ` (${exactMoment(at)} पर)`}`;
+}
+function cablesCut(fibres: readonly string[]): string {
+  if (fibres.length > 3) return `${count(fibres.length)} केबल कटी थीं`;
+  return `${list(fibres, 'और')} केबल कटी ${fibres.length === 1 ? 'थी' : 'थीं'}`;
+}
+
+const written = (it: ValueNounsHi): ProofMessages => {
+  const ka = (deed: OperationLabel): string => named(deed, 'का', it);
+  const ke = (deed: OperationLabel): string => named(deed, 'के', it);
+  return {
+    lostCause,
+    good: {
+      lead: 'Linearizable: एक ही क्रम में हर जवाब सही बैठता है। इस क्रम में हर ऑपरेशन को वही दिखता है जो पहले वालों के बाद बचा था।',
+      began: (p) => it.began(p.amount),
+      latest: (p) => `${count(p.of)} में से आख़िरी ${count(p.n)}।`,
+      unheard: 'फ़ोन को जवाब नहीं मिला, पर दूसरों को इसका असर दिखा।',
+      clock: 'यह क्रम असली समय के हिसाब से है: जो ऑपरेशन दूसरे के शुरू होने से पहले पूरा हुआ, वह उससे पहले आता है।',
+      failed: (p) => `जो रिक्वेस्ट फ़ेल हुईं, वे इस क्रम में नहीं हैं, क्योंकि उनसे कुछ नहीं बदला: ${count(p.n)}।`,
+      pending: (p) => `इस क्रम में अभी आ सकते हैं: ${count(p.n)} पेंडिंग।`,
+      none: 'अभी किसी को जवाब नहीं मिला, तो जाँचने को कुछ नहीं।',
+    },
+    merged: {
+      notAsked: 'जाँचा नहीं जाता',
+      lead: 'यह डेटा CRDT है, यानी मर्ज होने वाला डेटा, इसलिए linearizability नहीं जाँची जाती। हर replica उन write से जवाब देता है जो उसे मिले हैं; बाद में सब मर्ज हो जाते हैं।',
+      alike: (p) =>
+        `Strong eventual consistency (जिन replica को वही write मिले, वे वही दिखाते हैं): ${p.n === 0 ? 'अभी जाँची नहीं गई।' : `${count(p.n)} बार जाँची, अब तक सही।`}`,
+      unlike: (p) =>
+        `दो replica को वही write मिले थे, फिर भी ${exactMoment(p.at)} पर उनकी वैल्यू अलग थीं।`,
+      kept: (p) =>
+        p.n === 0 ? 'अभी कुछ कन्फ़र्म नहीं हुआ।' : `कन्फ़र्म हुए: ${count(p.n)} ${it.many}। खोया: कुछ नहीं।`,
+      lost: (p) =>
+        `कन्फ़र्म हुए: ${count(p.n)} ${it.many}। जो किसी चालू replica के पास नहीं: ${it.sum(p.lost)}।`,
+      latest: 'अभी-अभी क्या हुआ',
+      stock: 'कितना बिका, कितना स्टॉक था',
+      enough: (p) => `कुल ${it.sum(p.had)}, बिकीं ${count(p.paid)}।`,
+      worst: (p) => `हर replica ने अपनी जानकारी से बेचा; मर्ज होने पर स्टॉक −${count(p.below)} तक गया।`,
+      unaware: 'हर replica अपनी जानकारी से बेचता है। यह बात अभी किसी replica को पता नहीं है।',
+    },
+    acts: {
+      add: {
+        to: (p) => `${p.what} जोड़ना`,
+        did: (p) => `${p.who} ने लिस्ट में जोड़ा: ${p.what}`,
+      },
+      off: {
+        to: (p) => `${p.what} हटाना`,
+        did: (p) => `${p.who} ने लिस्ट से हटाया: ${p.what}`,
+      },
+      write: { to: (p) => `“${p.what}” लिखना`, did: (p) => `${p.who} ने लिखा: “${p.what}”` },
+      erase: {
+        to: (p) => `अक्षर हटाना: ${p.what}`,
+        did: (p) => `${p.who} ने अक्षर हटाए: ${p.what}`,
+      },
+    },
+    whoLost:
+      it !== money
+        ? null
+        : {
+            pay: (p) =>
+              `${it.sum(p.amount)} का नुक़सान किसका? ${p.who} का नहीं: आख़िर में वॉलेट से पैसे कटे ही नहीं। नुक़सान दुकान का है, या बैंक का, अगर बैंक दुकान को पैसे दे। दोनों में से किसका, यह रन नहीं बताता।`,
+            add: (p) =>
+              `${it.sum(p.amount)} का नुक़सान किसका? ${p.who} का: पैसे डाले गए थे, पर वॉलेट में नहीं हैं।`,
+          },
+    picture: 'किसने क्या किया, समय के क्रम में',
+    asTable: 'यही टेबल में',
+    bar: {
+      pay: (p) => `${it.deed('pay', p.amount)}: हाँ, ${it.left(p.left)}`,
+      add: (p) => `${it.deed('add', p.amount)}: हाँ, अब ${it.sum(p.left)}`,
+      write: (p) => `${it.deed('write', p.amount)}: हाँ`,
+      check: (p) => `${it.looked}: ${it.sum(p.sees)}`,
+      declined: (p) =>
+        `${it.tried('pay', p.amount)}: सिर्फ़ ${it === money ? it.left(p.left) : it.sum(p.left)}`,
+      refused: (p) => `${it.tried(p.f, p.amount)}: मना किया`,
+      noAnswer: (p) => `${it.deed(p.f, p.amount)}: जवाब नहीं आया`,
+      nothing: `${it.looked}: कुछ नहीं मिला`,
+    },
+    parts: { misled: 'कहीं नहीं बैठता', origin: 'इसका क़सूर नहीं' },
+    roles: { clash: 'दूसरे से टकराता है', origin: 'इसका क़सूर नहीं: यह बस उनसे पहले का है' },
+    since: (p) => `यहाँ से पक्का, ${exactMoment(p.at)}`,
+    sinceEvent: (p) => `इवेंट ${p.event} से पक्का`,
+    process: (p) => `प्रोसेस ${p.id}`,
+    session: (p) => `सेशन ${p.id}`,
+    cut: 'network partition',
+    must: {
+      after: (p) => `${ke(p.a)} को ${ke(p.b)} के बाद आना होगा, क्योंकि ${list(p.because, 'और')};`,
+      before: (p) => `पर उससे पहले भी, क्योंकि ${list(p.because, 'और')}।`,
+    },
+    because: {
+      over: (p) => `${ka(p.b)} शुरू होने से पहले ${ka(p.a)} पूरा हो चुका था`,
+      saw: (p) => `${p.b.who} को वही दिखा जो ${ke(p.a)} के बाद बचा था`,
+      started: (p) => `${ka(p.b)} वहीं से शुरू हुआ जहाँ ${ke(p.a)} ने छोड़ा था`,
+      stillSaw: (p) =>
+        it === money
+          ? `${p.a.who} को अब भी वही ${it.sum(p.shown)} दिखे जिन्हें ${ka(p.b)} बदल चुका था`
+          : `${p.a.who} को अब भी पुराना ${it.state} दिखा (${it.sum(p.shown)}), जिसे ${ka(p.b)} बदल चुका था`,
+      stillStarted: (p) =>
+        it === money
+          ? `${ka(p.a)} अब भी उन्हीं ${it.sum(p.shown)} से शुरू हुआ जिन्हें ${ka(p.b)} बदल चुका था`
+          : `${ka(p.a)} अब भी पुराने से शुरू हुआ (${it.sum(p.shown)}), जिसे ${ka(p.b)} बदल चुका था`,
+      missed: (p) =>
+        `${p.c.who} को ${ka(p.a)} दिखना चाहिए था, फिर भी वही दिखा जो ${ke(p.b)} के बाद बचा था`,
+    },
+    cause: {
+      label: 'वजह',
+      died: (p) =>
+        `${it.whose(p)} का मैसेज कटी हुई ${p.fibre} केबल में खो गया, इसलिए ${p.place} के replica ने ${p.reader} को उसके बिना जवाब दिया।`,
+      unsent: (p) =>
+        `${cablesCut(p.fibres)}, यानी network partition था: ${p.holder} से ${p.place} को ${it.whose(p)} की ख़बर नहीं मिली, इसलिए ${p.place} के replica ने ${p.reader} को उसके बिना जवाब दिया।`,
+      closed: (p) =>
+        `${p.from} के मैसेज ${p.to} तक नहीं पहुँचे, इसलिए ${p.reader} को जवाब देने वाले replica को ${it.whose(p)} का पता नहीं था।`,
+      apart: (p) =>
+        `जिन replica को ${it.whose(p)} का पता था और जिस replica ने ${p.reader} को जवाब दिया, उनके बीच network partition था।`,
+      lag: (p) =>
+        `वजह partition नहीं, replication lag है: ${it.whose(p)} का मैसेज तब तक ${p.place} के replica तक नहीं पहुँचा था, इसलिए ${p.reader} को जवाब उसके बिना मिला।`,
+      raced: (p) =>
+        `वजह partition नहीं, race condition है: replica ने ${p.reader} को जवाब पहले दे दिया, ${it.whose(p)} की ख़बर उन्हें बाद में मिली।`,
+      late: 'वजह partition नहीं, replication lag है: एक replica ने write मिलने से पहले जवाब दे दिया।',
+      held: (p) =>
+        `${it.whose(p)} का मैसेज ${p.place} के बाहर रोका गया था, इसलिए वहाँ के replica ने ${p.reader} को उसके बिना जवाब दिया।`,
+      paused: (p) =>
+        `एक replica रुका हुआ था, इसलिए ${p.place} के replica ने ${p.reader} को ${it.whose(p)} की ख़बर के बिना जवाब दिया।`,
+      skew: (p) =>
+        `Clock skew: last write wins में आगे के timestamp वाली वैल्यू ने ${it.whose(p)} को हटा दिया, इसलिए ${p.place} ने ${p.reader} को वह बताया ही नहीं।`,
+      lease: (p) =>
+        `Clock drift, leader lease की सीमा से ज़्यादा था: ${p.place} ख़ुद को अब भी leader मानता रहा, इसलिए ${p.reader} को ${it.whose(p)} के बिना जवाब मिला।`,
+      loss: (p) =>
+        `${it.whose(p)} का मैसेज रास्ते में खो गया, इसलिए ${p.place} के replica ने ${p.reader} को उसके बिना जवाब दिया।`,
+      crash: (p) =>
+        `एक replica क्रैश हो गया, इसलिए ${p.place} के replica ने ${p.reader} को ${it.whose(p)} की ख़बर के बिना जवाब दिया।`,
+      overload: (p) =>
+        `${p.place} के replica की queue भरी थी: उसने ${it.whose(p)} का मैसेज छोड़ दिया और ${p.reader} को उसके बिना जवाब दिया।`,
+      'lost-hint': (p) =>
+        `${p.place} इतनी देर ऑफ़लाइन था कि उसके लिए ${it.whose(p)} का hint नहीं रखा गया, इसलिए ${p.reader} को जवाब उसके बिना मिला।`,
+      splitBrain:
+        'यह split brain है: partition के दोनों तरफ़ write स्वीकार हुआ, और एक को दूसरे का पता नहीं था।',
+      bug: 'प्रोटोकॉल में ही bug था।',
+    },
+    fineIf: (p) => `सब ठीक होता, अगर ${p.b} को ${it.sum(p.told)} बताया जाता।`,
+    fineIfNo: (p) => `सब ठीक होता, अगर ${p.b} को मना कर दिया जाता।`,
+    show: 'वह पल दिखाइए',
+    moment: {
+      died: (p) => `${it.whose(p)} का मैसेज यहीं खो गया। वह ${p.place} तक पहुँचा ही नहीं।`,
+      flying: (p) => `${it.whose(p)} का मैसेज अभी ${p.place} के रास्ते में था।`,
+      unsent: (p) => `${p.place} को ${it.whose(p)} का पता नहीं था।`,
+      next: (p) => `${p.reader} को अब जो जवाब मिलेगा, उससे violation होगा।`,
+    },
+    backTo: (p) => `${exactMoment(p.at)} पर वापस`,
+    message: { died: 'यहाँ खोया', flying: 'रास्ते में', unsent: 'पता नहीं चला' },
+    at: (p) => `${moment(p.at)} पर पक्का हुआ।`,
+    basis: {
+      values: 'सिर्फ़ क्लाइंट को मिले जवाबों से जाँचा गया।',
+      versions: 'क्लाइंट को मिले जवाबों से जाँचा गया, हर वर्ज़न की पहचान के साथ।',
+      state: 'Replica का अपना state भी देखकर जाँचा गया।',
+    },
+    list: (p) =>
+      p.n === p.of
+        ? `इस रन के violations: ${count(p.of)}`
+        : `${count(p.of)} violations में से पहले ${count(p.n)}`,
+    lost: 'Lost writes: कन्फ़र्म हुए, फिर खो गए',
+    lostFirst: (p) => `Lost writes: ${count(p.of)} में से पहले ${count(p.n)}`,
+    why: {
+      'no-leader': (p) =>
+        `${p.place} ${p.of} में से ${p.have} replica तक पहुँचता है, यानी majority नहीं है। अंदाज़ा लगाने के बजाय उसने मना कर दिया।`,
+      noLeaderYet: (p) =>
+        `${p.place} ${p.of} में से ${p.have} replica तक पहुँचता है, यानी majority है, पर तब तक leader नहीं चुना गया था।`,
+      'stepped-down': (p) =>
+        `रिक्वेस्ट दूसरे replica की तरफ़ निकल चुकी थी, उसके बाद ${p.place} को पता चला कि leader से संपर्क नहीं रहा। इसलिए ${p.place} को नहीं पता कि आगे क्या हुआ।`,
+      'no-quorum': (p) =>
+        `${p.place} के हिसाब से चालू replica: ${p.have}; quorum के लिए चाहिए: ${p.need}। उसने भेजने से पहले ही मना कर दिया।`,
+      'too-old': (p) => `${p.place} का डेटा बहुत stale, यानी पुराना, हो चुका है। थोड़ा रुकिए।`,
+      'partition-limit': (p) =>
+        `${p.place} अपनी partition limit पर है: बाक़ी के पक्का करने तक और मंज़ूरी नहीं दे सकता।`,
+      'share-limit': (p) =>
+        `यह ${p.place} के अपने हिस्से से ज़्यादा है। दूसरे replica के पास अभी बचा हो सकता है।`,
+      'size-limit': (p) => `यह key भर गई है: सिमुलेटर इसमें ${count(p.n)} entry तक ही रखता है।`,
+      'timed-out': (p) => `${duration(p.after)} में जवाब नहीं आया। हुआ या नहीं, पता नहीं।`,
+      noAnswer: (p) => `${duration(p.after)} में जवाब नहीं आया।`,
+      gaveUp: (p) => `${duration(p.after)} में quorum से जवाब नहीं आया, इसलिए कुछ लिखा नहीं गया।`,
+      overload: (p) => `${p.place} पर overload था: queue भरी थी, इसलिए उसने मना कर दिया।`,
+      mismatch: 'बीच में वैल्यू बदल गई थी।',
+      insufficient: (p) => `सिर्फ़ ${it === money ? it.left(p.left) : it.sum(p.left)}।`,
+      unsupported: 'इस सिस्टम में यह ऑपरेशन नहीं होता।',
+      switched: 'जवाब आने से पहले mode बदल दिया गया।',
+      returned: 'दूसरी तरफ़ से समय पर जवाब नहीं आया। पेमेंट नहीं हुआ; जो कटा था, वह लौट आता है।',
+      'breaker-open':
+        'रिक्वेस्ट शुरू ही नहीं हुई: circuit breaker open है, क्योंकि एक ज़रूरी सर्विस जवाब नहीं दे रही।',
+      'replica-down': (p) => `${p.place} बंद है, उसने कॉल नहीं ली।`,
+    },
+  };
+};
+
+export const about = (name: ValueKind): ProofMessages => written(valueNouns[name]);
+export const hi = about('rupees');

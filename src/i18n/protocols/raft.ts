@@ -1,0 +1,24 @@
+import type { ModeLabelTable } from './record.ts';
+
+export const raft = {
+  cp: {
+    en: {
+      name: 'Refuse rather than be wrong',
+      term: 'CP',
+      system: 'Raft',
+      choice: 'CP (Raft)',
+    },
+    'hi-Latn': {
+      name: 'Sahi jawab, warna mana',
+      term: 'CP',
+      system: 'Raft',
+      choice: 'CP (Raft)',
+    },
+    hi: {
+      name: 'सही जवाब, वरना मना',
+      term: 'CP',
+      system: 'Raft',
+      choice: 'CP (Raft)',
+    },
+  },
+} satisfies ModeLabelTable;

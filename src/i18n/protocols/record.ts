@@ -1,0 +1,16 @@
+/** Display names of one mode. */
+import type { Language } from '../language.ts';
+
+export interface ModeLabels {
+  /** Plain-language description shown with the term. */
+  readonly name: string;
+  /** Technical name, such as "CP". */
+  readonly term: string;
+  /** The system that implements the mode. */
+  readonly system: string;
+  /** The mode's label in the list of choices for a service. */
+  readonly choice: string;
+}
+
+/** Display names by mode and language. */
+export type ModeLabelTable = Readonly<Record<string, Readonly<Record<Language, ModeLabels>>>>;

@@ -1,0 +1,28 @@
+/** Describes the replay of a run made with another engine revision. Shared by the page and the CLI. */
+import type { RevisionMessages } from './revisions/en.ts';
+
+/**
+ * Parameters of a replay notice:
+ * - `newer`, `migrated`, `same` (identical up to the last event): 1 means yes
+ * - `now`, `was`: time of the first violation in microseconds; absent if none
+ * - `differences`: space-separated names of the engine's behaviour changes since then
+ */
+export type Replay = Readonly<Record<string, string | number>>;
+
+export function revisionText(words: RevisionMessages, replay: Replay): string {
+  const newer = replay['newer'] === 1;
+  const at = (name: string): number | null => (name in replay ? Number(replay[name]) : null);
+  const names = Object.entries(words.differences);
+  const since = String(replay['differences']).split(' ');
+  const differences = names.flatMap(([name, told]) => (since.includes(name) ? [told] : []));
+  const isMigrated = replay['migrated'] === 1;
+  const made = words.made({ newer }) + (isMigrated ? ` ${words.migrated}` : '');
+  // Do not call a migrated run identical: it may diverge after the link's time.
+  if (replay['same'] === 1) return isMigrated ? made : `${made} ${words.same}`;
+  return [
+    made,
+    // `same` is absent until the run has been replayed.
+    ...('same' in replay ? [words.replayed({ now: at('now'), was: at('was') })] : []),
+    ...(differences.length === 0 ? [] : [words.since({ differences })]),
+  ].join(' ');
+}

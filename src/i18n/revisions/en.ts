@@ -1,0 +1,39 @@
+/** Messages about a run made with another engine revision. */
+import { moment } from '../format.ts';
+
+export const en = {
+  made: (p: { newer: boolean }): string =>
+    p.newer ? 'Made with a newer engine.' : 'Made with an older engine.',
+  migrated:
+    'Its “shares” used last write wins, which could sell stock twice. Here they merge, as a CRDT.',
+  same: 'Here it runs exactly as it did.',
+  /** `now` and `was` are the first violation's time in microseconds, or null if there is none. */
+  replayed: (p: { now: number | null; was: number | null }) =>
+    `Replayed here: ${p.now === null ? 'no violation' : `first violation at ${moment(p.now)}`}` +
+    (p.now === null && p.was === null
+      ? ', as before.'
+      : ` (was ${p.was === null ? 'none' : moment(p.was)}).`),
+  since: (p: { differences: readonly string[] }) => `New since then: ${p.differences.join('; ')}.`,
+  differences: {
+    'moved-phones': 'moving a client also moves its phone',
+    'nearest-copies': 'reads ask the nearest replicas',
+    'kept-notes': 'hints for an offline replica are kept until they are delivered',
+    'repair-first': 'read repair finishes before a read is answered',
+    'notes-in-turn':
+      'as shipped, hinted handoff waits for its interval, even when the replica is back',
+    'sent-again': 'a message that a cable loses is retransmitted',
+    'lone-leader': 'a leader that is the only voter does not step down',
+    'disks-together': 'leader and followers fsync in parallel',
+    'disk-first': 'a CRDT update is on disk before it is sent',
+    'merged-by-replica': 'a CRDT loses no update under client timestamps',
+    'limits-fail': 'a refusal at a limit or a share is a failure, and no withdrawal gets past them',
+    'size-limit': 'a write to a full key names the size limit',
+    'two-phase-funds': 'two-phase commit says when funds are insufficient',
+    'one-trial': 'a half-open circuit breaker waits for its trial',
+    'like-etcd':
+      'as shipped, requests wait for a leader, a follower that hears its leader ignores vote requests, and a stalled disk silences the leader',
+    'bare-clock': 'as shipped, a coordinator takes timestamps from its own clock alone',
+  },
+};
+
+export type RevisionMessages = typeof en;

@@ -1,0 +1,37 @@
+import { moment } from '../format.ts';
+import type { RevisionMessages } from './en.ts';
+
+export const hiLatn: RevisionMessages = {
+  made: (p) =>
+    p.newer ? 'Yeh run naye engine se bana tha.' : 'Yeh run purane engine se bana tha.',
+  migrated:
+    'Iske “shares” par last write wins laagu tha, jisse stock do baar bik sakta tha. Yahan woh CRDT ki tarah merge hote hain.',
+  same: 'Yahan bhi bilkul waisa hi chala.',
+  replayed: (p) =>
+    `Yahan phir chalaya: ${p.now === null ? 'koi violation nahi' : `pehla violation ${moment(p.now)} par`}` +
+    (p.now === null && p.was === null
+      ? ', pehle bhi nahi tha.'
+      : ` (pehle ${p.was === null ? 'koi nahi' : `${moment(p.was)} par`} tha).`),
+  since: (p) => `Tab se naya: ${p.differences.join('; ')}.`,
+  differences: {
+    'moved-phones': 'client ko move karne par uska phone bhi wahan jaata hai',
+    'nearest-copies': 'read sabse paas ke replicas se hota hai',
+    'kept-notes': 'offline replica ke hints us tak pahunchne tak rakhe jaate hain',
+    'repair-first': 'read repair jawab se pehle poora hota hai',
+    'notes-in-turn':
+      'asli defaults ke saath, replica laut aaye tab bhi hinted handoff apne interval par hi hota hai',
+    'sent-again': 'cable par khoya message dobara bheja jaata hai',
+    'lone-leader': 'agar leader akela voter ho, toh woh leader bana rehta hai',
+    'disks-together': 'leader aur followers ek saath fsync karte hain',
+    'disk-first': 'CRDT ka update pehle disk par jaata hai, phir bheja jaata hai',
+    'merged-by-replica': 'client ke timestamp ke saath bhi CRDT ka koi update nahi khota',
+    'limits-fail':
+      'limit ya hisse ki wajah se mana karna failure gina jaata hai, aur koi withdrawal unse bach nahi sakta',
+    'size-limit': 'agar key bhar jaaye, toh jawab size limit batata hai',
+    'two-phase-funds': 'agar paise kam hon, toh two-phase commit yahi batata hai',
+    'one-trial': 'half-open circuit breaker apne trial ka wait karta hai',
+    'like-etcd':
+      'asli defaults ke saath, request leader ka wait karti hai, apne leader ko sun raha follower vote requests ignore karta hai, aur disk atakne par leader chup ho jaata hai',
+    'bare-clock': 'asli defaults ke saath, coordinator sirf apni clock se timestamp lagata hai',
+  },
+};

@@ -1,0 +1,35 @@
+import { moment } from '../format.ts';
+import type { RevisionMessages } from './en.ts';
+
+export const hi: RevisionMessages = {
+  made: (p) => (p.newer ? 'यह रन नए इंजन से बना था।' : 'यह रन पुराने इंजन से बना था।'),
+  migrated:
+    'इसके “shares” पर last write wins लागू था, जिससे स्टॉक दो बार बिक सकता था। यहाँ वे CRDT की तरह मर्ज होते हैं।',
+  same: 'यहाँ भी बिल्कुल वैसा ही चला।',
+  replayed: (p) =>
+    `यहाँ फिर चलाया: ${p.now === null ? 'कोई violation नहीं' : `पहला violation ${moment(p.now)} पर`}` +
+    (p.now === null && p.was === null
+      ? ', पहले भी नहीं था।'
+      : ` (पहले ${p.was === null ? 'कोई नहीं' : `${moment(p.was)} पर`} था)।`),
+  since: (p) => `तब से नया: ${p.differences.join('; ')}।`,
+  differences: {
+    'moved-phones': 'क्लाइंट की जगह बदलने पर उसका फ़ोन भी वहाँ जाता है',
+    'nearest-copies': 'read सबसे पास के replica से होता है',
+    'kept-notes': 'ऑफ़लाइन replica के hint उस तक पहुँचने तक रखे जाते हैं',
+    'repair-first': 'read repair जवाब से पहले पूरा होता है',
+    'notes-in-turn':
+      'असली डिफ़ॉल्ट के साथ, replica लौट आए तब भी hinted handoff अपने तय समय पर ही होता है',
+    'sent-again': 'केबल पर खोया मैसेज दोबारा भेजा जाता है',
+    'lone-leader': 'अगर leader अकेला voter हो, तो वह leader बना रहता है',
+    'disks-together': 'leader और follower एक साथ fsync करते हैं',
+    'disk-first': 'CRDT का अपडेट पहले डिस्क पर जाता है, फिर भेजा जाता है',
+    'merged-by-replica': 'क्लाइंट के timestamp के साथ भी CRDT का कोई अपडेट नहीं खोता',
+    'limits-fail': 'लिमिट या हिस्से की वजह से मना करना फ़ेल गिना जाता है, और कोई निकासी उनसे बच नहीं सकती',
+    'size-limit': 'अगर key भर जाए, तो जवाब साइज़ की लिमिट बताता है',
+    'two-phase-funds': 'अगर पैसे कम हों, तो two-phase commit यही बताता है',
+    'one-trial': 'half-open circuit breaker अपने ट्रायल का इंतज़ार करता है',
+    'like-etcd':
+      'असली डिफ़ॉल्ट के साथ, रिक्वेस्ट leader का इंतज़ार करती है, अपने leader को सुन रहा follower वोट की रिक्वेस्ट अनसुनी करता है, और डिस्क अटकने पर leader चुप हो जाता है',
+    'bare-clock': 'असली डिफ़ॉल्ट के साथ, coordinator सिर्फ़ अपनी घड़ी से timestamp लगाता है',
+  },
+};

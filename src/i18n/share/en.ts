@@ -1,0 +1,122 @@
+/** Messages for sharing and export. */
+import { count, list, moment, wholeSeconds } from '../format.ts';
+import { valueNouns } from '../datatypes/en.ts';
+import type { ValueKind } from '../datatypes/record.ts';
+import type { ValueNounsEn } from '../datatypes/en.ts';
+
+const written = (it: ValueNounsEn) => ({
+  title: 'Share this moment',
+  name: 'Title, if you like',
+  starts: 'It opens',
+  start: {
+    here: (p: { at: number }) => `here, at ${moment(p.at)}`,
+    earlier: (p: { early: number }) => `${wholeSeconds(p.early)} earlier`,
+    beginning: 'at the beginning',
+  },
+  playing: 'Plays at once',
+  may: 'Whoever opens it may',
+  lock: { none: 'do anything', play: 'only play and compare' },
+  language: 'In my language',
+  branches: (p: { n: number }) =>
+    p.n === 1 ? 'With the other branch' : `With the ${count(p.n)} other branches`,
+  leftOut: (p: { n: number }) =>
+    p.n === 1
+      ? 'The oldest branch does not fit into a link and stays here.'
+      : `The ${count(p.n)} oldest branches do not fit into a link and stay here.`,
+  link: 'Link',
+  length: (p: { length: number }) => `${count(p.length)} characters`,
+  copy: 'Copy the link',
+  copied: 'Copied.',
+  copyFailed: 'The browser did not let us copy. The text is selected: copy it by hand.',
+  send: 'Send …',
+  sendFailed: 'The browser did not let us send it. The link is selected: copy it instead.',
+  tooLarge:
+    'This run is too large for a link. Send it as a file: whoever opens it under “Open a link or a file” sees the same run.',
+
+  /** Notes beside a link or QR code on who can open it. */
+  reach: {
+    network: (p: { address: string }) =>
+      `Opens on the same network as this computer, at ${p.address}.`,
+    loopback: (p: { address: string }) =>
+      `${p.address} opens only on this computer. For other devices, join a network and start CAP Local with --host 0.0.0.0, or put the page on a website.`,
+    file: 'This page is a file on this device, so its links open only here. For other devices, put the page on a website, or send the run as a file.',
+    /** Short form for tight spaces. */
+    notOnPhones: 'Phones cannot open this address',
+  },
+
+  qr: {
+    show: 'QR code',
+    title: 'QR code of this link',
+    means: 'Point a phone’s camera at it.',
+    long: (p: { length: number }) =>
+      `This link has ${count(p.length)} characters. Some phones may fail to read so dense a code; go near, or send the link.`,
+    tooLong: 'This link is too long for a QR code. Copy it or send it instead.',
+    close: 'Close',
+  },
+
+  embed: {
+    title: 'Put it into a web page',
+    means: 'Paste this where your page should show it. It fits any width.',
+    code: 'HTML',
+    copy: 'Copy the HTML',
+  },
+
+  keep: {
+    title: 'Pictures, numbers, files',
+    picture: 'Picture of the map',
+    pictureMeans: 'As it stands now. SVG stays sharp at any size.',
+    png: 'Save as PNG',
+    svg: 'Save as SVG',
+    numbers: 'The numbers',
+    numbersMean: (p: { at: number }) =>
+      `All metrics, up to ${moment(p.at)}, as CSV for any spreadsheet.`,
+    totals: 'Save the totals',
+    bySecond: 'Save second by second',
+    /** Heading of the column that names each row's system, if there are several. */
+    system: 'System',
+    answeredAt: (p: { place: string }) => `${p.place}: answered`,
+    askedAt: (p: { place: string }) => `${p.place}: asked`,
+    run: 'The run',
+    runMeans: 'Opens here under “Open a link or a file”, and on the command line.',
+    file: 'Save the run as a file',
+    history: 'The history: every request and its answer',
+    historyMeans: 'To be checked here, or by other tools.',
+    openHistory: 'To the histories',
+    failed: 'The browser could not make this file.',
+  },
+
+  engineers: {
+    title: 'For engineers',
+    command: 'The same run on the command line',
+  },
+
+  /** Messages for the banner above a run opened from a shared link. */
+  lent: {
+    label: 'This link',
+    /** Summarizes a shared run for a first-time viewer. */
+    sent: (p: { copies: number; services?: number; payments: number; cut: boolean }) => {
+      const copies =
+        (p.services ?? 1) > 1 ? 'Several services' : `${count(p.copies)} replicas of one database`;
+      const payments = p.payments === 1 ? `one ${it.one}` : `${count(p.payments)} ${it.many}`;
+      const all = [
+        copies,
+        ...(p.payments > 0 ? [payments] : []),
+        ...(p.cut ? ['a partition'] : []),
+      ];
+      return `${list(all, 'and')}: watch who is told what.`;
+    },
+    play: 'Play from the start',
+    watch: 'To play and compare',
+    compare: 'Compare the modes',
+    own: 'Make my own copy',
+    whole: 'Open the whole page',
+    /** Label of the link that explains the upstream defaults, when a run uses them. */
+    asShipped: 'As shipped: the originals’ numbers',
+    refused:
+      'Whoever shared this lets you play and compare it. Press “Make my own copy” to change it.',
+  },
+});
+
+export type ShareMessages = ReturnType<typeof written>;
+export const about = (name: ValueKind): ShareMessages => written(valueNouns[name]);
+export const en = about('rupees');

@@ -1,0 +1,113 @@
+import { count, list, moment, wholeSeconds } from '../format.ts';
+import { plural } from '../grammar/hi-latn.ts';
+import type { ShareMessages } from './en.ts';
+import { valueNouns } from '../datatypes/hi-latn.ts';
+import type { ValueKind } from '../datatypes/record.ts';
+import type { ValueNounsHi } from '../datatypes/hi.ts';
+
+const written = (it: ValueNounsHi): ShareMessages => ({
+  title: 'Yeh moment share kijiye',
+  name: 'Title (zaroori nahi)',
+  starts: 'Khulne par',
+  start: {
+    here: (p) => `yahin se, ${moment(p.at)} par`,
+    earlier: (p) => `${wholeSeconds(p.early)} pehle se`,
+    beginning: 'shuru se',
+  },
+  playing: 'Khulte hi chal pade',
+  may: 'Jo bhi khole, woh',
+  lock: { none: 'sab kuch kar sake', play: 'sirf chalaye aur compare kare' },
+  language: 'Meri bhasha mein',
+  branches: (p) => (p.n === 1 ? 'Doosri branch ke saath' : `Baaki ${count(p.n)} branches ke saath`),
+  leftOut: (p) =>
+    p.n === 1
+      ? 'Sabse purani branch link mein nahi aati, woh yahin rahegi.'
+      : `Sabse purani ${count(p.n)} branches link mein nahi aati, woh yahin rahengi.`,
+  link: 'Link',
+  length: (p) => `${count(p.length)} characters`,
+  copy: 'Link copy kijiye',
+  copied: 'Copy ho gaya.',
+  copyFailed: 'Browser ne copy nahi karne diya. Text select ho gaya hai, khud copy kijiye.',
+  send: 'Bhejiye …',
+  sendFailed: 'Browser ne bhejne nahi diya. Link select ho gaya hai, copy karke bhejiye.',
+  tooLarge:
+    'Yeh run link ke liye bahut bada hai. File ke roop mein bhejiye: jo “Link ya file kholiye” mein kholega, usko yahi run dikhega.',
+
+  reach: {
+    network: (p) => `Is computer wale network par khulega, ${p.address} par.`,
+    loopback: (p) =>
+      `${p.address} sirf isi computer par khulta hai. Doosre devices ke liye network se judkar CAP Local ko --host 0.0.0.0 ke saath chalaiye, ya page ko kisi website par rakhiye.`,
+    file: 'Yeh page isi device ki ek file hai, isliye iske links sirf yahin khulenge. Doosre devices ke liye page ko kisi website par rakhiye, ya run ko file ke roop mein bhejiye.',
+    notOnPhones: 'Yeh address phone par nahi khulega',
+  },
+
+  qr: {
+    show: 'QR code',
+    title: 'Is link ka QR code',
+    means: 'Phone ka camera iski taraf kijiye.',
+    long: (p) =>
+      `Is link mein ${count(p.length)} characters hain. Itna ghana code kuch phones shayad na padh payein; paas jaiye, ya link bhej dijiye.`,
+    tooLong: 'Yeh link QR code ke liye bahut lamba hai. Isko copy kijiye ya bhej dijiye.',
+    close: 'Band kijiye',
+  },
+
+  embed: {
+    title: 'Kisi web page mein lagaiye',
+    means:
+      'Apne page mein jahan dikhana ho, wahan yeh paste kijiye. Har chaudai mein theek baithta hai.',
+    code: 'HTML',
+    copy: 'HTML copy kijiye',
+  },
+
+  keep: {
+    title: 'Picture, numbers, files',
+    picture: 'Map ki picture',
+    pictureMeans: 'Jaisa abhi dikh raha hai. SVG kisi bhi size mein saaf rehti hai.',
+    png: 'PNG save kijiye',
+    svg: 'SVG save kijiye',
+    numbers: 'Saare numbers',
+    numbersMean: (p) =>
+      `${moment(p.at)} tak ke saare metrics, kisi bhi spreadsheet ke liye, CSV mein.`,
+    totals: 'Kul numbers save kijiye',
+    bySecond: 'Har second ke save kijiye',
+    system: 'System',
+    answeredAt: (p) => `${p.place}: jawab mile`,
+    askedAt: (p) => `${p.place}: poocha gaya`,
+    run: 'Run',
+    runMeans: 'Yahan “Link ya file kholiye” mein khulta hai, aur command line par bhi.',
+    file: 'Run ki file save kijiye',
+    history: 'History: har request aur uska jawab',
+    historyMeans: 'Yahan jaanchne ke liye, ya doosre tools ke liye.',
+    openHistory: 'Histories par jaiye',
+    failed: 'Browser yeh file nahi bana paya.',
+  },
+
+  engineers: {
+    title: 'Engineers ke liye',
+    command: 'Yahi run command line par',
+  },
+
+  lent: {
+    label: 'Yeh link',
+    sent: (p) => {
+      const payments = p.payments > 0 ? [plural(p.payments, it.one, it.many)] : [];
+      const all = [
+        (p.services ?? 1) > 1 ? 'Kai services' : `${count(p.copies)} replicas`,
+        ...payments,
+        ...(p.cut ? ['ek partition'] : []),
+      ];
+      return `${list(all, 'aur')}: dekhiye kisko kya jawab mila.`;
+    },
+    play: 'Shuru se chalaiye',
+    watch: 'Chalane aur compare karne ke liye',
+    compare: 'Modes compare kijiye',
+    own: 'Apni copy banaiye',
+    whole: 'Poora page kholiye',
+    asShipped: 'Asli systems ke numbers on hain',
+    refused:
+      'Jisne yeh share kiya, usne isko chalane aur compare karne ke liye diya hai. Badalna ho, toh “Apni copy banaiye” dabaiye.',
+  },
+});
+
+export const about = (name: ValueKind): ShareMessages => written(valueNouns[name]);
+export const hiLatn = about('rupees');

@@ -1,0 +1,110 @@
+import { count, list, moment, wholeSeconds } from '../format.ts';
+import type { ShareMessages } from './en.ts';
+import { valueNouns } from '../datatypes/hi.ts';
+import type { ValueKind } from '../datatypes/record.ts';
+import type { ValueNounsHi } from '../datatypes/hi.ts';
+
+const written = (it: ValueNounsHi): ShareMessages => ({
+  title: 'यह पल शेयर कीजिए',
+  name: 'टाइटल (ज़रूरी नहीं)',
+  starts: 'खुलने पर',
+  start: {
+    here: (p) => `यहीं से, ${moment(p.at)} पर`,
+    earlier: (p) => `${wholeSeconds(p.early)} पहले से`,
+    beginning: 'शुरू से',
+  },
+  playing: 'खुलते ही चल पड़े',
+  may: 'जो भी खोले, वह',
+  lock: { none: 'सब कुछ कर सके', play: 'सिर्फ़ चलाए और तुलना करे' },
+  language: 'मेरी भाषा में',
+  branches: (p) => (p.n === 1 ? 'दूसरी branch के साथ' : `बाक़ी ${count(p.n)} branch के साथ`),
+  leftOut: (p) =>
+    p.n === 1
+      ? 'सबसे पुरानी branch लिंक में नहीं आती, वह यहीं रहेगी।'
+      : `सबसे पुरानी ${count(p.n)} branch लिंक में नहीं आतीं, वे यहीं रहेंगी।`,
+  link: 'लिंक',
+  length: (p) => `${count(p.length)} अक्षर`,
+  copy: 'लिंक कॉपी कीजिए',
+  copied: 'कॉपी हो गया।',
+  copyFailed: 'ब्राउज़र ने कॉपी नहीं करने दिया। टेक्स्ट चुना हुआ है, ख़ुद कॉपी कीजिए।',
+  send: 'भेजिए …',
+  sendFailed: 'ब्राउज़र ने भेजने नहीं दिया। लिंक चुना हुआ है, कॉपी करके भेजिए।',
+  tooLarge:
+    'यह रन लिंक के लिए बहुत बड़ा है। फ़ाइल के रूप में भेजिए: जो “लिंक या फ़ाइल खोलिए” में खोलेगा, उसे यही रन दिखेगा।',
+
+  reach: {
+    network: (p) => `इस कंप्यूटर वाले नेटवर्क पर खुलेगा, ${p.address} पर।`,
+    loopback: (p) =>
+      `${p.address} सिर्फ़ इसी कंप्यूटर पर खुलता है। दूसरे डिवाइस के लिए नेटवर्क से जुड़कर CAP Local को --host 0.0.0.0 के साथ चलाइए, या पेज को किसी वेबसाइट पर रखिए।`,
+    file: 'यह पेज इसी डिवाइस की एक फ़ाइल है, इसलिए इसके लिंक सिर्फ़ यहीं खुलेंगे। दूसरे डिवाइस के लिए पेज को किसी वेबसाइट पर रखिए, या रन को फ़ाइल के रूप में भेजिए।',
+    notOnPhones: 'यह पता फ़ोन पर नहीं खुलेगा',
+  },
+
+  qr: {
+    show: 'QR कोड',
+    title: 'इस लिंक का QR कोड',
+    means: 'फ़ोन का कैमरा इसकी तरफ़ कीजिए।',
+    long: (p) =>
+      `इस लिंक में ${count(p.length)} अक्षर हैं। इतना घना कोड कुछ फ़ोन शायद न पढ़ पाएँ; पास जाइए, या लिंक भेज दीजिए।`,
+    tooLong: 'यह लिंक QR कोड के लिए बहुत लंबा है। इसे कॉपी कीजिए या भेज दीजिए।',
+    close: 'बंद कीजिए',
+  },
+
+  embed: {
+    title: 'किसी वेब पेज में लगाइए',
+    means: 'अपने पेज में जहाँ दिखाना हो, वहाँ यह पेस्ट कीजिए। हर चौड़ाई में ठीक बैठता है।',
+    code: 'HTML कोड',
+    copy: 'HTML कॉपी कीजिए',
+  },
+
+  keep: {
+    title: 'तस्वीर, नंबर, फ़ाइल',
+    picture: 'मैप की तस्वीर',
+    pictureMeans: 'जैसा अभी दिख रहा है। SVG किसी भी साइज़ में साफ़ रहती है।',
+    png: 'PNG सेव कीजिए',
+    svg: 'SVG सेव कीजिए',
+    numbers: 'सारे नंबर',
+    numbersMean: (p) => `${moment(p.at)} तक के सारे आँकड़े, किसी भी स्प्रेडशीट के लिए, CSV में।`,
+    totals: 'कुल नंबर सेव कीजिए',
+    bySecond: 'हर सेकंड के सेव कीजिए',
+    system: 'सिस्टम',
+    answeredAt: (p) => `${p.place}: जवाब मिले`,
+    askedAt: (p) => `${p.place}: पूछा गया`,
+    run: 'रन',
+    runMeans: 'यहाँ “लिंक या फ़ाइल खोलिए” में खुलता है, और कमांड लाइन पर भी।',
+    file: 'रन की फ़ाइल सेव कीजिए',
+    history: 'हिस्ट्री: हर रिक्वेस्ट और उसका जवाब',
+    historyMeans: 'यहाँ जाँचने के लिए, या दूसरे टूल के लिए।',
+    openHistory: 'हिस्ट्री पर जाइए',
+    failed: 'ब्राउज़र यह फ़ाइल नहीं बना पाया।',
+  },
+
+  engineers: {
+    title: 'इंजीनियरों के लिए',
+    command: 'यही रन कमांड लाइन पर',
+  },
+
+  lent: {
+    label: 'यह लिंक',
+    sent: (p) => {
+      const payments = p.payments > 0 ? [`${count(p.payments)} ${it.many}`] : [];
+      const all = [
+        (p.services ?? 1) > 1 ? 'कई सर्विस' : `${count(p.copies)} replica`,
+        ...payments,
+        ...(p.cut ? ['एक partition'] : []),
+      ];
+      return `${list(all, 'और')}: देखिए, किसको क्या जवाब मिला।`;
+    },
+    play: 'शुरू से चलाइए',
+    watch: 'चलाने और तुलना करने के लिए',
+    compare: 'Modes की तुलना कीजिए',
+    own: 'अपनी कॉपी बनाइए',
+    whole: 'पूरा पेज खोलिए',
+    asShipped: 'असली सिस्टम के नंबर चालू हैं',
+    refused:
+      'जिसने यह शेयर किया, उसने इसे चलाने और तुलना करने के लिए दिया है। बदलना हो, तो “अपनी कॉपी बनाइए” दबाइए।',
+  },
+});
+
+export const about = (name: ValueKind): ShareMessages => written(valueNouns[name]);
+export const hi = about('rupees');

@@ -1,0 +1,158 @@
+/** Messages for the timeline and its branches. */
+import { plural } from '../grammar/en.ts';
+import { count, duration, exactMoment, list, moment } from '../format.ts';
+import { valueNouns } from '../datatypes/en.ts';
+import type { ValueKind } from '../datatypes/record.ts';
+import type { ValueNounsEn } from '../datatypes/en.ts';
+
+/** The outcome of an operation. */
+export type FateWord = 'ok' | 'declined' | 'failed' | 'unknown' | 'lost' | 'open' | 'absent';
+
+const written = (it: ValueNounsEn) => ({
+  title: 'Timeline',
+  means: 'Looking changes nothing. Act in the past, and a new branch begins; the old one is kept.',
+  /** The slider's accessible name and value text. */
+  slider: 'Moment on screen',
+  value: (p: { at: number; of: number }) => `${exactMoment(p.at)} of ${moment(p.of)}`,
+  returnTo: (p: { at: number }) => `Return to ${exactMoment(p.at)}`,
+  /** Text of the toast shown while the user views an earlier time. */
+  at: (p: { at: number }) => `You are looking at the past: ${exactMoment(p.at)}.`,
+  toNow: 'Return to now',
+  /** Says that the timeline belongs to the first of several compared systems. */
+  ofFirst: (p: { rule: string }) => `First system: ${p.rule}`,
+  fold: 'Collapse idle time',
+  past: 'In the past: whatever you do here starts a new branch.',
+  edge: 'As far as this run has been shown.',
+  steps: {
+    contradiction: 'Violations',
+    fault: 'Faults and repairs',
+    decision: 'Answers and elections',
+    event: 'All events',
+  },
+  before: {
+    contradiction: 'Previous violation',
+    fault: 'Previous fault or repair',
+    decision: 'Previous answer or election',
+    event: 'Previous event',
+  },
+  after: {
+    contradiction: 'Next violation',
+    fault: 'Next fault or repair',
+    decision: 'Next answer or election',
+    event: 'Next event',
+  },
+  none: {
+    before: 'Nothing of that kind before.',
+    after: 'Nothing of that kind in the next minute, unless you act.',
+  },
+  bands: {
+    cut: 'cable cut',
+    down: 'replica down',
+    paused: 'replica paused',
+    blocked: 'one way blocked',
+    held: 'messages held',
+    storm: 'storm',
+    slow: 'latency or loss',
+    skew: 'clock skew',
+  },
+
+  futures: 'Branches',
+  onlyOne:
+    'A branch is one way this run could go. There is one so far: go back, do something else, and see both here.',
+  /** `missing` lists the previous branch's later interventions, which the new branch lacks. */
+  forked: (p: { at: number; missing: readonly string[] }) =>
+    `A new branch begins at ${exactMoment(p.at)}${p.missing.length > 0 ? `, without ${list(p.missing, 'and')}` : ''}. The one before is kept.`,
+  onScreen: 'On screen',
+  leftAt: (p: { at: number }) => `branches off at ${exactMoment(p.at)}`,
+  otherFromStart: 'from the start',
+  show: 'Open',
+  showNamed: (p: { name: string }) => `Open: ${p.name}`,
+  compare: 'Compare',
+  compareNamed: (p: { name: string }) => `Compare with: ${p.name}`,
+  rename: 'Name',
+  renameNamed: (p: { name: string }) => `Give a name to: ${p.name}`,
+  nameOf: 'Name of this branch',
+  keep: 'Save',
+  older: (p: { n: number }) => `${plural(p.n, 'older branch', 'older branches')} not drawn`,
+  /** Names a branch by how it differs from the current run. */
+  called: {
+    rule: (p: { rule: string }) => `${p.rule} mode`,
+    numbers: 'Other settings',
+    customers: (p: { n: number }) => (p.n === 0 ? 'No traffic' : plural(p.n, 'client', 'clients')),
+    seed: (p: { seed: number }) => `Seed ${p.seed}`,
+    system: 'Another system',
+    with: (p: { acts: readonly string[] }) => `With ${list(p.acts, 'and')}`,
+    without: (p: { acts: readonly string[] }) => `Without ${list(p.acts, 'and')}`,
+    moved: (p: { act: string; by: number }) =>
+      `With ${p.act} ${duration(Math.abs(p.by))} ${p.by < 0 ? 'earlier' : 'later'}`,
+    more: (p: { n: number }) => `${count(p.n)} more`,
+    same: 'The same interventions',
+  },
+
+  comparison: {
+    both: 'Both side by side',
+    title: (p: { number: number }) => `How branch ${p.number} differs`,
+    at: (p: { at: number }) => `Both at ${exactMoment(p.at)}.`,
+    working: 'Replaying the other branch to this moment …',
+    same: 'Every answer is the same so far.',
+    /** Headings for operations whose outcome differs in the other branch, by category. */
+    sorts: {
+      survives: (p: { number: number; n: number }) =>
+        `In branch ${p.number}, ${p.n === 1 ? `this ${it.one} is not lost` : `these ${count(p.n)} ${it.many} are not lost`}:`,
+      succeeds: (p: { number: number; n: number }) =>
+        `In branch ${p.number}, ${p.n === 1 ? `this ${it.one} goes through` : `these ${count(p.n)} ${it.many} go through`}:`,
+      fails: (p: { number: number; n: number }) =>
+        `In branch ${p.number}, ${p.n === 1 ? `this ${it.one} does not go through` : `these ${count(p.n)} ${it.many} do not go through`}:`,
+      vanishes: (p: { number: number; n: number }) =>
+        `In branch ${p.number}, ${p.n === 1 ? `this ${it.one} is confirmed, then lost` : `these ${count(p.n)} ${it.many} are confirmed, then lost`}:`,
+      other: (p: { number: number; n: number }) =>
+        `In branch ${p.number}, ${p.n === 1 ? 'this answer differs' : `these ${count(p.n)} answers differ`}:`,
+    },
+    /** Warnings that previously partitioned replicas have not converged yet. */
+    apart: {
+      here: () => `Here the replicas have not converged yet: ${it.many} may still be lost.`,
+      there: (p: { number: number }) =>
+        `In branch ${p.number} the replicas have not converged yet: ${it.many} may still be lost.`,
+      both: () =>
+        `In both branches the replicas have not converged yet: ${it.many} may still be lost.`,
+    },
+    pay: (p: { who: string; amount: number }) => it.whose(p),
+    check: (p: { who: string }) => `${p.who}’s ${it.nouns.check}`,
+    here: 'here',
+    there: 'there',
+    fate: {
+      ok: 'done',
+      declined: 'declined',
+      failed: 'failed',
+      unknown: 'pending for good',
+      lost: 'confirmed, then lost',
+      open: 'no answer yet',
+      absent: 'never asked',
+    } satisfies Record<FateWord, string>,
+    contradictions: (p: { here: number; there: number }) =>
+      `Violations: ${count(p.here)} here, ${count(p.there)} there.`,
+    more: (p: { n: number }) => `and ${count(p.n)} more`,
+    end: 'End comparison',
+    endShort: 'End',
+    endNamed: (p: { name: string }) => `End comparison with: ${p.name}`,
+    /** Map label for a replica whose value differs in the other branch. */
+    copy: (p: { value: number }) => `there ${it.sum(p.value)}`,
+    copyNone: 'there nothing',
+  },
+
+  hands: 'Your interventions',
+  handsMean:
+    'Everything you did to this run. Move one, and the rest is replayed in a new branch. “Here” is the moment on screen.',
+  here: 'Here',
+  toHere: (p: { act: string; at: number }) => `${p.act}: here, at ${exactMoment(p.at)}`,
+  notHere: 'In another branch, not in this one',
+  again: 'Do it here too',
+  againNamed: (p: { act: string; at: number }) =>
+    `${p.act}: do it here too, at ${exactMoment(p.at)}`,
+  earlier: (p: { act: string; by: number }) => `${p.act}: ${duration(p.by)} earlier`,
+  later: (p: { act: string; by: number }) => `${p.act}: ${duration(p.by)} later`,
+});
+
+export type TimeMessages = ReturnType<typeof written>;
+export const about = (name: ValueKind): TimeMessages => written(valueNouns[name]);
+export const en = about('rupees');

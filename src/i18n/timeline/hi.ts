@@ -1,0 +1,139 @@
+import { count, duration, exactMoment, list, moment } from '../format.ts';
+import type { TimeMessages } from './en.ts';
+import { valueNouns } from '../datatypes/hi.ts';
+import type { ValueKind } from '../datatypes/record.ts';
+import type { ValueNounsHi } from '../datatypes/hi.ts';
+
+const written = (it: ValueNounsHi): TimeMessages => ({
+  title: 'टाइमलाइन',
+  means: 'देखने से कुछ नहीं बदलता। अगर पीछे जाकर कुछ करेंगे, तो नई branch शुरू होगी; पुरानी बची रहेगी।',
+  slider: 'स्क्रीन पर कौन-सा पल',
+  value: (p) => `${moment(p.of)} में से ${exactMoment(p.at)}`,
+  returnTo: (p) => `${exactMoment(p.at)} पर लौटिए`,
+  at: (p) => `स्क्रीन पर पुराना पल है: ${exactMoment(p.at)}।`,
+  toNow: 'लाइव पर लौटिए',
+  ofFirst: (p) => `पहला सिस्टम: ${p.rule}`,
+  fold: 'ख़ाली समय समेटिए',
+  past: 'स्क्रीन पर पुराना पल है: यहाँ कुछ भी करने से नई branch शुरू होगी।',
+  edge: 'यह रन यहीं तक दिखा है।',
+  steps: {
+    contradiction: 'Violations',
+    fault: 'Fault और रिपेयर',
+    decision: 'जवाब और election',
+    event: 'सारे इवेंट',
+  },
+  before: {
+    contradiction: 'पिछला violation',
+    fault: 'पिछला fault या रिपेयर',
+    decision: 'पिछला जवाब या election',
+    event: 'पिछला इवेंट',
+  },
+  after: {
+    contradiction: 'अगला violation',
+    fault: 'अगला fault या रिपेयर',
+    decision: 'अगला जवाब या election',
+    event: 'अगला इवेंट',
+  },
+  none: {
+    before: 'इससे पहले ऐसा कुछ नहीं हुआ।',
+    after: 'अगर आप कुछ नहीं करेंगे, तो अगले एक मिनट में ऐसा कुछ नहीं होगा।',
+  },
+  bands: {
+    cut: 'केबल कटी',
+    down: 'replica बंद',
+    paused: 'replica पॉज़',
+    blocked: 'एक तरफ़ बंद',
+    held: 'मैसेज रोके हुए',
+    storm: 'तूफ़ान',
+    slow: 'latency या loss',
+    skew: 'clock skew',
+  },
+
+  futures: 'Branches',
+  onlyOne: 'Branch यानी इस रन का एक रास्ता। अभी एक ही है: पीछे जाइए, कुछ और कीजिए, फिर दोनों यहाँ दिखेंगी।',
+  forked: (p) =>
+    `${exactMoment(p.at)} से नई branch शुरू हुई। ${p.missing.length > 0 ? `इसमें नहीं है: ${list(p.missing, 'और')}। ` : ''}पिछली बची हुई है।`,
+  onScreen: 'स्क्रीन पर',
+  leftAt: (p) => `${exactMoment(p.at)} पर अलग`,
+  otherFromStart: 'शुरू से अलग',
+  show: 'खोलिए',
+  showNamed: (p) => `खोलिए: ${p.name}`,
+  compare: 'तुलना',
+  compareNamed: (p) => `इससे तुलना कीजिए: ${p.name}`,
+  rename: 'नाम',
+  renameNamed: (p) => `इसे नाम दीजिए: ${p.name}`,
+  nameOf: 'इस branch का नाम',
+  keep: 'सेव कीजिए',
+  older: (p) => `पुरानी branch, जो यहाँ नहीं दिखतीं: ${count(p.n)}`,
+  called: {
+    rule: (p) => `${p.rule} mode`,
+    numbers: 'दूसरी सेटिंग',
+    customers: (p) => (p.n === 0 ? 'बिना ट्रैफ़िक' : `${count(p.n)} क्लाइंट`),
+    seed: (p) => `Seed ${p.seed} वाली`,
+    system: 'दूसरा सिस्टम',
+    with: (p) => `यह हुआ: ${list(p.acts, 'और')}`,
+    without: (p) => `यह नहीं हुआ: ${list(p.acts, 'और')}`,
+    moved: (p) => `${duration(Math.abs(p.by))} ${p.by < 0 ? 'पहले' : 'बाद में'}: ${p.act}`,
+    more: (p) => `${count(p.n)} और`,
+    same: 'वही interventions',
+  },
+
+  comparison: {
+    both: 'दोनों साथ-साथ',
+    title: (p) => `Branch ${p.number} में क्या अलग है`,
+    at: (p) => `दोनों ${exactMoment(p.at)} पर।`,
+    working: 'दूसरी branch इस पल तक चल रही है …',
+    same: 'अब तक हर जवाब वही है।',
+    sorts: {
+      survives: (p) =>
+        `Branch ${p.number} में ${p.n === 1 ? `यह ${it.one} बच गया` : `ये ${count(p.n)} ${it.one} बच गए`}:`,
+      succeeds: (p) =>
+        `Branch ${p.number} में ${p.n === 1 ? `यह ${it.one} हो गया` : `ये ${count(p.n)} ${it.one} हो गए`}:`,
+      fails: (p) =>
+        `Branch ${p.number} में ${p.n === 1 ? `यह ${it.one} नहीं हुआ` : `ये ${count(p.n)} ${it.one} नहीं हुए`}:`,
+      vanishes: (p) =>
+        `Branch ${p.number} में ${p.n === 1 ? `यह ${it.one} कन्फ़र्म होकर खो गया` : `ये ${count(p.n)} ${it.one} कन्फ़र्म होकर खो गए`}:`,
+      other: (p) =>
+        `Branch ${p.number} में ${p.n === 1 ? 'यह जवाब अलग है' : `ये ${count(p.n)} जवाब अलग हैं`}:`,
+    },
+    apart: {
+      here: () => `यहाँ replica अभी converge नहीं हुए: ${it.one} अब भी खो सकते हैं।`,
+      there: (p) => `Branch ${p.number} में replica अभी converge नहीं हुए: ${it.one} अब भी खो सकते हैं।`,
+      both: () => `दोनों branch में replica अभी converge नहीं हुए: ${it.one} अब भी खो सकते हैं।`,
+    },
+    pay: (p) => `${p.who} का ${it.deed('pay', p.amount)}`,
+    check: (p) => `${p.who} का read`,
+    here: 'यहाँ',
+    there: 'वहाँ',
+    fate: {
+      ok: 'हो गया',
+      declined: 'डिक्लाइन',
+      failed: 'फ़ेल',
+      unknown: 'पेंडिंग ही रहा',
+      lost: 'कन्फ़र्म हुआ, फिर खो गया',
+      open: 'जवाब अभी नहीं',
+      absent: 'पूछा ही नहीं',
+    },
+    contradictions: (p) => `Violations: यहाँ ${count(p.here)}, वहाँ ${count(p.there)}।`,
+    more: (p) => `और ${count(p.n)}`,
+    end: 'तुलना बंद कीजिए',
+    endShort: 'बंद कीजिए',
+    endNamed: (p) => `इससे तुलना बंद कीजिए: ${p.name}`,
+    copy: (p) => `वहाँ ${it.sum(p.value)}`,
+    copyNone: 'वहाँ कुछ नहीं',
+  },
+
+  hands: 'आपके interventions',
+  handsMean:
+    'इस रन में आपने जो-जो किया। एक को खिसकाने पर बाक़ी सब नई branch में फिर चलता है। “यहाँ” मतलब जो पल स्क्रीन पर है।',
+  here: 'यहाँ',
+  toHere: (p) => `${p.act}: यहाँ, ${exactMoment(p.at)} पर`,
+  notHere: 'दूसरी branch में है, इसमें नहीं',
+  again: 'यहाँ भी',
+  againNamed: (p) => `${p.act}: यहाँ भी, ${exactMoment(p.at)} पर`,
+  earlier: (p) => `${p.act}: ${duration(p.by)} पहले`,
+  later: (p) => `${p.act}: ${duration(p.by)} बाद में`,
+});
+
+export const about = (name: ValueKind): TimeMessages => written(valueNouns[name]);
+export const hi = about('rupees');

@@ -1,0 +1,125 @@
+/** Messages for the quorum settings panel. */
+import { count, duration } from '../format.ts';
+import { inWords, ofCopies, plural } from '../grammar/en.ts';
+import type { Can, Where } from '../grammar/en.ts';
+
+/** How far the quorums overlap: in every replica, in exactly so many, or in at least so many. */
+export type Extent = 'every' | 'just' | 'atLeast';
+
+export const en = {
+  title: 'Quorum settings',
+  notOn: (p: { rule: string }) =>
+    `The mode now is ${p.rule}. Change a number here and the same requests and cuts are replayed in Tunable mode.`,
+  locked:
+    'This system’s mode is fixed: it always uses a majority quorum, so R and W cannot be set.',
+  boxes: 'The replicas',
+  box: {
+    both: 'in both quorums: the overlap',
+    write: 'in the write quorum',
+    read: 'in the read quorum',
+    neither: 'in neither quorum',
+  },
+  legend: { write: 'write quorum', read: 'read quorum', both: 'overlap' },
+  kept: { anywhere: 'Replicas (N)', 'every-region': 'Replicas per region' },
+  keptWhere: (p: { key: string }) => `Each key has its own N replicas. Shown: those of “${p.key}”.`,
+  fewest:
+    'Set R and W as a number or as a consistency level, such as QUORUM. The network decides which replicas answer first; the picture shows the smallest overlap.',
+  replays:
+    'A change replays the same requests and cuts from the start, so earlier answers may change.',
+  waits: (p: { need: number; where: Where }) =>
+    ofCopies(plural(p.need, 'replica', 'replicas'), p.where),
+  asks: (p: { need: number; where: Where }) => ofCopies(count(p.need), p.where),
+  shares: (p: { write: string; read: string; shared: number; extent: Extent }) => {
+    const some = inWords(p.shared).toLowerCase();
+    const shared = { every: 'every replica', just: some, atLeast: `at least ${some}` }[p.extent];
+    return `A write waits for ${p.write}, a read asks ${p.read}: the quorums overlap in ${shared}.`;
+  },
+  sharesAtHome: (p: { write: string; read: string; shared: number }) =>
+    `A write waits for ${p.write}, a read asks ${p.read}: within a region the quorums overlap in at least ${inWords(p.shared).toLowerCase()}; across regions they may not overlap.`,
+  misses: (p: { write: string; read: string }) =>
+    `A write waits for ${p.write}, a read asks ${p.read}: the quorums may not overlap.`,
+  standInsMiss: (p: { write: string; read: string }) =>
+    `A write waits for ${p.write}, a read asks ${p.read}: in a sloppy quorum a fallback may take the write, so they may not overlap.`,
+  notYet: 'Overlap alone does not give linearizability:',
+  notEven: 'Even an overlap would not give linearizability:',
+  seeRun: 'see a run that violates it.',
+  watch:
+    'No partition, and read repair is asynchronous. Meera pays, and both tills read while her write is still reaching the replicas.',
+  comeBack: 'Your browser’s Back brings this run back.',
+
+  whileCut: 'During a network partition',
+  noticed: 'once it is detected',
+  ifCut: {
+    'island-city': 'If South Mumbai is cut off',
+    'western-suburbs': 'If the western suburbs are cut off',
+    'navi-mumbai': 'If Navi Mumbai is cut off',
+  },
+  ifCutOther: (p: { cut: string }) => `If ${p.cut} is cut off`,
+  cutLine: (p: { ifCut: string; clauses: string }) => `${p.ifCut}: ${p.clauses}.`,
+  others: 'everybody else',
+  goesRound: 'messages are rerouted, so there is no partition',
+  side: (p: { side: string; copies: number; of: number; standIns: number }) =>
+    p.standIns === 0
+      ? `${p.side} (${p.copies} of ${p.of})`
+      : `${p.side} (${p.copies} of ${p.of}, ${plural(p.standIns, 'fallback', 'fallbacks')})`,
+  can: (p: { who: string; can: Can; many: boolean; again: boolean }) =>
+    `${p.who} can ${p.can === 'both' && p.again ? 'do both' : { both: 'write and read', read: 'read, but not write', write: 'write, but not read', neither: 'neither write nor read' }[p.can]}`,
+  payNeedsBoth: 'A payment reads, then writes: it needs both quorums.',
+  storiesPart: 'If more than one side accepts payments, the replicas can diverge.',
+  tooFew: (p: { write: number; read: number }) =>
+    `A side with fewer than ${plural(p.write, 'replica', 'replicas')} cannot write; with fewer than ${count(p.read)} it cannot read.`,
+
+  write: 'Write quorum (W)',
+  read: 'Read quorum (R)',
+  number: 'How many replicas',
+  fewer: 'One fewer',
+  more: 'One more',
+  of: (p: { of: number }) => `of ${p.of}`,
+  stands: 'who counts when a replica is unreachable',
+  quorumTerm: 'Quorum type',
+  strict: 'only the key’s own replicas',
+  strictTerm: 'Strict quorum',
+  sloppy: 'fallbacks count too',
+  sloppyTerm: 'Sloppy quorum',
+  sloppyIdle:
+    'Every machine here is a replica already, so there is no fallback: sloppy and strict behave alike.',
+  repair: 'when a read finds a stale replica',
+  repairTerm: 'Read repair',
+  repairs: {
+    off: 'Off',
+    async: 'Async: answer, then repair',
+    blocking: 'Blocking: repair, then answer',
+  },
+  hints: 'keep writes for an unreachable replica',
+  hintsTerm: 'Hinted handoff',
+  compare: 'replicas compare and sync their data',
+  compareTerm: 'Anti-entropy',
+  never: 'Never',
+  every: (p: { every: number }) => `Every ${duration(p.every)}`,
+  stamp: 'whose clock gives the timestamp',
+  stampTerm: 'Last write wins',
+  stamps: { coordinator: 'The coordinator’s', client: 'The client’s' },
+  stampMeans: {
+    coordinator:
+      'The coordinator is the replica that takes the write. Its timestamp is later than any it has seen for the key, so the write replaces those versions even under clock skew.',
+    client:
+      'Under clock skew, a write from a slow clock can lose to an older value. Here a client has the clock of the replica it talks to.',
+  },
+  patience: 'Client timeouts and retries',
+  deadline: 'how long a phone waits for its answer',
+  deadlineTerm: 'Timeout',
+  retries: 'after a refusal, within the timeout',
+  retriesTerm: 'Retries',
+  atMost: (p: { time: number }) => `at most ${duration(p.time)}`,
+  times: (p: { times: number }) => (p.times === 0 ? 'never' : plural(p.times, 'time', 'times')),
+  differs: 'differs by phone',
+  byHand: (p: { own: string }) => `Set by you. The mode’s default: ${p.own}.`,
+  byService: (p: { own: string }) => `Set by this service. The mode’s default: ${p.own}.`,
+  asShipped: (p: { own: string }) => `The real system’s default. Ours: ${p.own}.`,
+  on: 'on',
+  off: 'off',
+  reset: 'Reset to the mode’s defaults',
+  upkeep: 'Sloppy quorum, repair and timeouts',
+};
+
+export type TunableMessages = typeof en;

@@ -1,0 +1,127 @@
+import { count, duration } from '../format.ts';
+import { inWords, ofCopies, plural } from '../grammar/hi-latn.ts';
+import type { TunableMessages } from './en.ts';
+
+const replicasInWords = (n: number): string =>
+  `${inWords(n).toLowerCase()} ${n === 1 ? 'replica' : 'replicas'}`;
+const quorums = (p: { write: string; read: string }): string =>
+  `Write ${p.write} ka wait karta hai, read ${p.read} se poochta hai`;
+
+export const hiLatn: TunableMessages = {
+  title: 'Quorum settings',
+  notOn: (p) =>
+    `Abhi mode ${p.rule} hai. Agar yahan koi number badlenge, toh wahi requests aur cuts Tunable mode mein phir chalenge.`,
+  locked:
+    'Is system ka mode tay hai: yeh hamesha majority quorum se chalta hai, isliye R aur W nahi badal sakte.',
+  boxes: 'Replicas',
+  box: {
+    both: 'dono quorums mein: overlap',
+    write: 'write quorum mein',
+    read: 'read quorum mein',
+    neither: 'kisi quorum mein nahi',
+  },
+  legend: { write: 'write quorum', read: 'read quorum', both: 'overlap' },
+  kept: { anywhere: 'Replicas (N)', 'every-region': 'Har region mein replicas' },
+  keptWhere: (p) => `Har key ke apne N replicas hote hain. Yahan “${p.key}” ke dikhaye hain.`,
+  fewest:
+    'R aur W ke liye number chuniye, ya QUORUM jaisa consistency level. Kaun se replicas pehle jawab denge, yeh network tay karta hai; upar sabse chhota overlap dikhaya hai.',
+  replays:
+    'Number badalne par wahi requests aur cuts shuru se phir chalte hain, isliye ab tak mile jawab badal sakte hain.',
+  waits: (p) => ofCopies(plural(p.need, 'replica'), p.where),
+  asks: (p) => ofCopies(count(p.need), p.where),
+  shares: (p) => {
+    const some = replicasInWords(p.shared);
+    const shared = { every: 'har replica', just: some, atLeast: `kam se kam ${some}` }[p.extent];
+    return `${quorums(p)}: ${shared} par overlap pakka hai.`;
+  },
+  sharesAtHome: (p) =>
+    `${quorums(p)}: ek hi region mein kam se kam ${replicasInWords(p.shared)} par overlap pakka hai; alag regions ke beech pakka nahi.`,
+  misses: (p) => `${quorums(p)}: quorums ka overlap pakka nahi.`,
+  standInsMiss: (p) =>
+    `${quorums(p)}: sloppy quorum mein write koi fallback le sakta hai, isliye overlap pakka nahi.`,
+  notYet: 'Sirf overlap se linearizability nahi milti:',
+  notEven: 'Agar overlap hota, tab bhi linearizability pakki nahi hoti:',
+  seeRun: 'woh run dekhiye jismein yeh tootti hai.',
+  watch:
+    'Partition nahi hai, aur read repair jawab ke baad hota hai. Meera ka payment sab replicas tak pahunchne se pehle hi dono counter balance check karte hain.',
+  comeBack: 'Browser ka Back yeh run wapas laata hai.',
+
+  whileCut: 'Network partition ke dauran',
+  noticed: 'pata chalne ke baad se',
+  ifCut: {
+    'island-city': 'Agar South Mumbai kat jaye',
+    'western-suburbs': 'Agar western suburbs kat jaye',
+    'navi-mumbai': 'Agar Navi Mumbai kat jaye',
+  },
+  ifCutOther: (p) => `Agar ${p.cut} kat jaye`,
+  cutLine: (p) => `${p.ifCut}: ${p.clauses}.`,
+  others: 'baaki sab',
+  goesRound: 'messages doosre raaste se jaate hain, isliye partition nahi hota',
+  side: (p) =>
+    p.standIns === 0
+      ? `${p.side} (${p.of} mein se ${p.copies})`
+      : `${p.side} (${p.of} mein se ${p.copies}, aur ${plural(p.standIns, 'fallback')})`,
+  can: (p) => {
+    const verb = p.many ? 'sakte hain' : 'sakta hai';
+    if (p.can === 'neither') return `${p.who} na write kar ${verb}, na read`;
+    if (p.can === 'read') return `${p.who} sirf read kar ${verb}, write nahi`;
+    if (p.can === 'write') return `${p.who} sirf write kar ${verb}, read nahi`;
+    return `${p.who} ${p.again ? 'dono' : 'write aur read dono'} kar ${verb}`;
+  },
+  payNeedsBoth: 'Payment pehle read karta hai, phir write: usko dono quorums chahiye.',
+  storiesPart: 'Agar ek se zyada sides payment lein, toh replicas diverge ho sakte hain.',
+  tooFew: (p) =>
+    `Jis taraf ${count(p.write)} se kam replicas hon, wahan write nahi hota; jahan ${count(p.read)} se kam hon, wahan read nahi hota.`,
+
+  write: 'Write quorum (W)',
+  read: 'Read quorum (R)',
+  number: 'Kitne replicas',
+  fewer: 'Ek kam',
+  more: 'Ek zyada',
+  of: (p) => `/ ${p.of}`,
+  stands: 'replica offline ho, toh kaun gina jaye',
+  quorumTerm: 'Quorum ka type',
+  strict: 'sirf key ke apne replicas',
+  strictTerm: 'Strict quorum',
+  sloppy: 'fallback machines bhi',
+  sloppyTerm: 'Sloppy quorum',
+  sloppyIdle:
+    'Yahan har machine pehle se replica hai, fallback ke liye koi nahi bachi: sloppy aur strict ka nateeja ek hi hai.',
+  repair: 'jab read ko stale replica mile',
+  repairTerm: 'Read repair',
+  repairs: {
+    off: 'Band',
+    async: 'Async: pehle jawab, phir repair',
+    blocking: 'Blocking: pehle repair, phir jawab',
+  },
+  hints: 'offline replica ke writes sambhaal kar rakhna',
+  hintsTerm: 'Hinted handoff',
+  compare: 'replicas aapas mein data milate hain',
+  compareTerm: 'Anti-entropy',
+  never: 'Kabhi nahi',
+  every: (p) => `Har ${duration(p.every)} par`,
+  stamp: 'timestamp kiski ghadi se lage',
+  stampTerm: 'Last write wins',
+  stamps: { coordinator: 'Coordinator ki', client: 'Client ki' },
+  stampMeans: {
+    coordinator:
+      'Coordinator woh replica hai jo write leta hai. Woh us key ke har dekhe hue version se baad ka timestamp lagata hai, isliye clock skew mein bhi write un versions ki jagah le leta hai.',
+    client:
+      'Clock skew mein peeche chalti ghadi ka write purani value se bhi haar sakta hai. Yahan client ki ghadi wahi maani gayi hai jo uske replica ki hai.',
+  },
+  patience: 'Client ke timeout aur retries',
+  deadline: 'phone jawab ka kitna wait kare',
+  deadlineTerm: 'Timeout',
+  retries: 'mana hone par, timeout ke andar',
+  retriesTerm: 'Retries',
+  atMost: (p) => `zyada se zyada ${duration(p.time)}`,
+  times: (p) => (p.times === 0 ? 'kabhi nahi' : `${count(p.times)} baar`),
+  differs: 'har phone par alag',
+  byHand: (p) => `Aapne set kiya hai. Mode ka default: ${p.own}.`,
+  asShipped: (p) => `Yeh asli system ka default hai. Hamara: ${p.own}.`,
+  byService: (p) => `Is service ne set kiya hai. Mode ka default: ${p.own}.`,
+  on: 'chalu',
+  off: 'band',
+  reset: 'Mode ke defaults lagaiye',
+  upkeep: 'Sloppy quorum, repair aur timeout',
+};

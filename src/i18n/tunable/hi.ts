@@ -1,0 +1,123 @@
+import { count, duration } from '../format.ts';
+import { inWords, ofCopies } from '../grammar/hi.ts';
+import type { TunableMessages } from './en.ts';
+
+const quorums = (p: { write: string; read: string }): string =>
+  `Write ${p.write} का इंतज़ार करता है, read ${p.read} से पूछता है`;
+
+export const hi: TunableMessages = {
+  title: 'Quorum settings',
+  notOn: (p) =>
+    `अभी mode ${p.rule} है। अगर यहाँ कोई नंबर बदलेंगे, तो वही रिक्वेस्ट और कट Tunable mode में फिर चलेंगे।`,
+  locked: 'इस सिस्टम का mode तय है: यह हमेशा majority quorum से चलता है, इसलिए R और W नहीं बदल सकते।',
+  boxes: 'सारे replica',
+  box: {
+    both: 'दोनों quorum में: overlap',
+    write: 'write quorum में',
+    read: 'read quorum में',
+    neither: 'किसी quorum में नहीं',
+  },
+  legend: { write: 'write quorum', read: 'read quorum', both: 'overlap' },
+  kept: { anywhere: 'हर key के replica (N)', 'every-region': 'हर रीजन में replica' },
+  keptWhere: (p) => `हर key के अपने N replica होते हैं। यहाँ “${p.key}” के दिखाए हैं।`,
+  fewest:
+    'R और W के लिए नंबर चुनिए, या QUORUM जैसा consistency level। कौन-से replica पहले जवाब देंगे, यह नेटवर्क तय करता है; ऊपर सबसे छोटा overlap दिखाया है।',
+  replays: 'नंबर बदलने पर वही रिक्वेस्ट और कट शुरू से फिर चलते हैं, इसलिए अब तक मिले जवाब बदल सकते हैं।',
+  waits: (p) => ofCopies(`${count(p.need)} replica`, p.where),
+  asks: (p) => ofCopies(count(p.need), p.where),
+  shares: (p) => {
+    const some = `${inWords(p.shared)} replica`;
+    const shared = { every: 'हर replica', just: some, atLeast: `कम से कम ${some}` }[p.extent];
+    return `${quorums(p)}: ${shared} पर overlap पक्का है।`;
+  },
+  sharesAtHome: (p) =>
+    `${quorums(p)}: एक ही रीजन में कम से कम ${inWords(p.shared)} replica पर overlap पक्का है; अलग रीजन के बीच पक्का नहीं।`,
+  misses: (p) => `${quorums(p)}: quorum का overlap पक्का नहीं।`,
+  standInsMiss: (p) =>
+    `${quorums(p)}: sloppy quorum में write कोई fallback ले सकता है, इसलिए overlap पक्का नहीं।`,
+  notYet: 'सिर्फ़ overlap से linearizability नहीं मिलती:',
+  notEven: 'अगर overlap होता, तब भी linearizability पक्की नहीं होती:',
+  seeRun: 'वह रन देखिए जिसमें यह टूटती है।',
+  watch:
+    'Partition नहीं है, और read repair जवाब के बाद होता है। मीरा का पेमेंट सब replica तक पहुँचने से पहले ही दोनों काउंटर बैलेंस देखते हैं।',
+  comeBack: 'ब्राउज़र का बैक बटन इस रन को वापस लाता है।',
+
+  whileCut: 'Network partition के दौरान',
+  noticed: 'पता चलने के बाद से',
+  ifCut: {
+    'island-city': 'अगर साउथ मुंबई कट जाए',
+    'western-suburbs': 'अगर वेस्टर्न सबर्ब कट जाए',
+    'navi-mumbai': 'अगर नवी मुंबई कट जाए',
+  },
+  ifCutOther: (p) => `अगर ${p.cut} कट जाए`,
+  cutLine: (p) => `${p.ifCut}: ${p.clauses}।`,
+  others: 'बाक़ी सब',
+  goesRound: 'मैसेज दूसरे रास्ते से जाते हैं, इसलिए partition नहीं होता',
+  side: (p) =>
+    p.standIns === 0
+      ? `${p.side} (${p.of} में से ${p.copies})`
+      : `${p.side} (${p.of} में से ${p.copies}, और ${p.standIns} fallback)`,
+  can: (p) => {
+    const verb = p.many ? 'सकते हैं' : 'सकता है';
+    if (p.can === 'neither') return `${p.who} न write कर ${verb}, न read`;
+    if (p.can === 'read') return `${p.who} सिर्फ़ read कर ${verb}, write नहीं`;
+    if (p.can === 'write') return `${p.who} सिर्फ़ write कर ${verb}, read नहीं`;
+    return `${p.who} ${p.again ? 'दोनों' : 'write और read दोनों'} कर ${verb}`;
+  },
+  payNeedsBoth: 'पेमेंट पहले read करता है, फिर write: उसे दोनों quorum चाहिए।',
+  storiesPart: 'अगर एक से ज़्यादा हिस्से पेमेंट लें, तो replica diverge हो सकते हैं।',
+  tooFew: (p) =>
+    `जिस तरफ़ ${count(p.write)} से कम replica हों, वहाँ write नहीं होता; जहाँ ${count(p.read)} से कम हों, वहाँ read नहीं होता।`,
+
+  write: 'Write quorum (W)',
+  read: 'Read quorum (R)',
+  number: 'कितने replica',
+  fewer: 'एक कम',
+  more: 'एक ज़्यादा',
+  of: (p) => `/ ${p.of}`,
+  stands: 'replica ऑफ़लाइन हो, तो कौन गिना जाए',
+  quorumTerm: 'Quorum का प्रकार',
+  strict: 'सिर्फ़ key के अपने replica',
+  strictTerm: 'Strict quorum',
+  sloppy: 'fallback मशीनें भी',
+  sloppyTerm: 'Sloppy quorum',
+  sloppyIdle:
+    'यहाँ हर मशीन पहले से replica है, fallback के लिए कोई नहीं बची: sloppy और strict का नतीजा एक ही है।',
+  repair: 'जब read को stale replica मिले',
+  repairTerm: 'Read repair',
+  repairs: {
+    off: 'बंद',
+    async: 'Async: पहले जवाब, फिर repair',
+    blocking: 'Blocking: पहले repair, फिर जवाब',
+  },
+  hints: 'ऑफ़लाइन replica के write सँभालकर रखना',
+  hintsTerm: 'Hinted handoff',
+  compare: 'replica आपस में डेटा मिलाते हैं',
+  compareTerm: 'Anti-entropy',
+  never: 'कभी नहीं',
+  every: (p) => `हर ${duration(p.every)} पर`,
+  stamp: 'timestamp किसकी घड़ी से लगे',
+  stampTerm: 'Last write wins',
+  stamps: { coordinator: 'Coordinator की', client: 'क्लाइंट की' },
+  stampMeans: {
+    coordinator:
+      'Coordinator वह replica है जो write लेता है। वह उस key के हर देखे हुए वर्ज़न से बाद का timestamp लगाता है, इसलिए clock skew में भी write उन वर्ज़न की जगह ले लेता है।',
+    client:
+      'Clock skew में पीछे चलती घड़ी का write पुरानी वैल्यू से भी हार सकता है। यहाँ क्लाइंट की घड़ी वही मानी गई है जो उसके replica की है।',
+  },
+  patience: 'क्लाइंट के timeout और retry',
+  deadline: 'फ़ोन जवाब का कितना इंतज़ार करे',
+  deadlineTerm: 'Timeout',
+  retries: 'मना होने पर, timeout के अंदर',
+  retriesTerm: 'Retry',
+  atMost: (p) => `ज़्यादा से ज़्यादा ${duration(p.time)}`,
+  times: (p) => (p.times === 0 ? 'कभी नहीं' : `${count(p.times)} बार`),
+  differs: 'हर फ़ोन पर अलग',
+  byHand: (p) => `आपने सेट किया है। Mode का डिफ़ॉल्ट: ${p.own}।`,
+  asShipped: (p) => `यह असली सिस्टम का डिफ़ॉल्ट है। हमारा: ${p.own}।`,
+  byService: (p) => `इस सर्विस ने सेट किया है। Mode का डिफ़ॉल्ट: ${p.own}।`,
+  on: 'चालू',
+  off: 'बंद',
+  reset: 'Mode के डिफ़ॉल्ट लगाइए',
+  upkeep: 'Sloppy quorum, repair और timeout',
+};

@@ -1,0 +1,49 @@
+/** Separates client pins that overlap on a small map, by moving the later one. */
+import { contains, distance, lerpPoint, overlaps, squareAround } from './geometry.ts';
+import type { Point } from './geometry.ts';
+import type { MapLayout, PersonSpot } from './layout.ts';
+
+type PinSurroundings = Pick<MapLayout, 'width' | 'height' | 'unit' | 'nodes' | 'overlays'>;
+
+/** Half a pin's width, in drawing units. */
+const RADIUS = 0.8;
+const DIRECTIONS = 12;
+/** Candidate offsets from a pin's default position, in drawing units, nearest first. */
+const OFFSETS: readonly Point[] = [1, 1.7, 2.5, 3.4, 4.4].flatMap((far) =>
+  Array.from({ length: DIRECTIONS }, (_, i) => ({
+    x: far * Math.cos((2 * Math.PI * i) / DIRECTIONS),
+    y: far * Math.sin((2 * Math.PI * i) / DIRECTIONS),
+  })),
+);
+
+export function clearPins(
+  usual: readonly PersonSpot[],
+  surroundings: PinSurroundings,
+): PersonSpot[] {
+  const { unit, width, height, overlays } = surroundings;
+  const boxOf = (pin: Point) => squareAround(pin, RADIUS * unit);
+  const nodes = Object.values(surroundings.nodes).map((node) => squareAround(node, 0.5 * unit));
+  const placed: PersonSpot[] = [];
+  const isCovered = (pin: Point): boolean =>
+    [...overlays, ...placed.map((other) => boxOf(other.pin))].some((rect) =>
+      overlaps(rect, boxOf(pin)),
+    );
+  const crossesPin = (foot: Point, pin: Point): boolean =>
+    [0.2, 0.4, 0.6, 0.8].some((part) =>
+      placed.some((other) => distance(other.pin, lerpPoint(foot, pin, part)) < RADIUS * unit),
+    );
+  for (const spot of usual) {
+    const isFree = (pin: Point): boolean =>
+      contains({ x: 0, y: 0, width, height }, boxOf(pin)) &&
+      !isCovered(pin) &&
+      !nodes.some((node) => overlaps(node, boxOf(pin))) &&
+      !crossesPin(spot.foot, pin);
+    const moved = ({ x, y }: Point): Point => ({
+      x: spot.pin.x + x * unit,
+      y: spot.pin.y + y * unit,
+    });
+    const pin = isCovered(spot.pin) ? OFFSETS.map(moved).find(isFree) : undefined;
+    placed.push(pin ? { ...spot, pin } : spot);
+  }
+  return placed;
+}

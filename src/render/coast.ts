@@ -1,0 +1,98 @@
+/** Land outlines as closed rings in pixels, smoothed and clipped to the viewport. */
+import { distance, signedArea } from './geometry.ts';
+import type { Point, Rect } from './geometry.ts';
+
+/** Chaikin's corner cutting on a closed ring; each round doubles its points. */
+export const smoothed = (ring: readonly Point[], rounds: number): Point[] => {
+  let points = [...ring];
+  for (let round = 0; round < rounds; round += 1) {
+    points = points.flatMap((p, i) => {
+      const next = points[(i + 1) % points.length] ?? p;
+      return [
+        { x: p.x * 0.75 + next.x * 0.25, y: p.y * 0.75 + next.y * 0.25 },
+        { x: p.x * 0.25 + next.x * 0.75, y: p.y * 0.25 + next.y * 0.75 },
+      ];
+    });
+  }
+  return points;
+};
+
+/** Chaikin's corner cutting on an open line, omitting the closing segment. */
+export const smoothedLine = (line: readonly Point[], rounds: number): Point[] => {
+  let points = [...line];
+  for (let round = 0; round < rounds; round += 1) points = smoothed(points, 1).slice(0, -2);
+  return points;
+};
+
+/** Makes a ring clockwise. Two rings in the source data are reversed, and paths and clips need one direction. */
+export const clockwise = (ring: readonly Point[]): Point[] =>
+  signedArea(ring) >= 0 ? [...ring] : [...ring].reverse();
+
+/** Sutherland-Hodgman against one border; `side` is positive inside. */
+const clipBy = (ring: readonly Point[], side: (p: Point) => number): Point[] =>
+  ring.flatMap((p, i) => {
+    const before = ring[(i + ring.length - 1) % ring.length] ?? p;
+    const here = side(p);
+    const there = side(before);
+    const kept = here >= 0 ? [p] : [];
+    if (here >= 0 === there >= 0) return kept;
+    const t = there / (there - here);
+    return [{ x: before.x + (p.x - before.x) * t, y: before.y + (p.y - before.y) * t }, ...kept];
+  });
+
+/** Returns the part of a ring inside a rectangle. */
+export const clipped = (ring: readonly Point[], to: Rect): Point[] => {
+  const sides: ((p: Point) => number)[] = [
+    (p) => p.x - to.x,
+    (p) => to.x + to.width - p.x,
+    (p) => p.y - to.y,
+    (p) => to.y + to.height - p.y,
+  ];
+  return sides.reduce<Point[]>((points, side) => clipBy(points, side), [...ring]);
+};
+
+/** Drops each point that is closer than `gap` to the last point retained. */
+export const thinned = (ring: readonly Point[], gap: number): Point[] => {
+  const kept: Point[] = [];
+  for (const p of ring) {
+    const last = kept.at(-1);
+    if (last === undefined || distance(last, p) >= gap) kept.push(p);
+  }
+  return kept;
+};
+
+/** Land as scanlines of coast crossings, for fast point-in-land tests. */
+export interface LandRows {
+  readonly step: number;
+  /** For each row, the ascending x positions where its centre line enters and leaves land. */
+  readonly borders: readonly (readonly number[])[];
+}
+
+/** Builds scanlines `step` pixels apart over `height`. The rings must not overlap. */
+export const landRows = (
+  rings: readonly (readonly Point[])[],
+  height: number,
+  step: number,
+): LandRows => {
+  const borders = Array.from({ length: Math.ceil(height / step) + 1 }, (): number[] => []);
+  for (const ring of rings) {
+    for (let i = 0, j = ring.length - 1; i < ring.length; j = i, i += 1) {
+      const [a, b] = [ring[j], ring[i]];
+      if (a === undefined || b === undefined) continue;
+      const [top, bottom] = a.y < b.y ? [a, b] : [b, a];
+      const first = Math.max(0, Math.ceil(top.y / step - 0.5));
+      for (let row = first; (row + 0.5) * step < bottom.y && row < borders.length; row += 1) {
+        const t = ((row + 0.5) * step - top.y) / (bottom.y - top.y);
+        borders[row]?.push(top.x + (bottom.x - top.x) * t);
+      }
+    }
+  }
+  for (const row of borders) row.sort((a, b) => a - b);
+  return { step, borders };
+};
+
+/** True if a point is on land, accurate to one row's height. */
+export const onLand = ({ step, borders }: LandRows, p: Point): boolean => {
+  const row = borders[Math.floor(p.y / step)] ?? [];
+  return row.filter((x) => x < p.x).length % 2 === 1;
+};

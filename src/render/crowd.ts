@@ -1,0 +1,80 @@
+/** Lays out background clients on the map: one mark each, at the free spot nearest to their node. */
+import { nearestPlace } from './cable-curve.ts';
+import { contains, distance, grown, holds, squareAround } from './geometry.ts';
+import type { Point, Rect } from './geometry.ts';
+import type { MapLayout } from './layout.ts';
+
+/** What became of a client's last request; `none` before its first answer. `overdrawn`: its key is below zero. */
+export type ClientOutcome = 'none' | 'answered' | 'refused' | 'unknown' | 'overdrawn';
+
+export interface CrowdSpots {
+  readonly radius: number;
+  /** Mark positions by node, one for each of the node's clients. */
+  readonly spots: ReadonlyMap<string, readonly Point[]>;
+}
+
+/** All marks are drawn smaller if any node has more clients than this. */
+const FEW = 8;
+/** Distance between neighbouring marks, in radii. */
+const PITCH = 2.55;
+const RINGS = 22;
+
+/** Points of a hexagonal lattice with pitch 1, sorted by distance from the centre. */
+const LATTICE: readonly Point[] = Array.from({ length: (2 * RINGS + 1) ** 2 }, (_, i) => {
+  const [column, row] = [(i % (2 * RINGS + 1)) - RINGS, Math.floor(i / (2 * RINGS + 1)) - RINGS];
+  return { x: column + (row % 2 === 0 ? 0 : 0.5), y: (row * Math.sqrt(3)) / 2 };
+}).toSorted((a, b) => Math.hypot(a.x, a.y) - Math.hypot(b.x, b.y));
+
+/** Places the client marks. `counts` is clients per node; `taken` holds labels to avoid, besides the signs. */
+export function crowdSpots(
+  layout: MapLayout,
+  counts: ReadonlyMap<string, number>,
+  taken: readonly Rect[],
+): CrowdSpots {
+  const { unit, nodes } = layout;
+  const radius = (Math.max(...counts.values()) > FEW ? 0.19 : 0.33) * unit;
+  const viewport = { x: 0, y: 0, width: layout.width, height: layout.height };
+  const solid = [
+    ...taken,
+    ...layout.signs.map(({ rect }) => rect),
+    ...layout.people.map(({ pin }) => squareAround(pin, 0.85 * unit)),
+  ].map((rect) => grown(rect, radius + 2));
+  const rings = Object.values(nodes);
+  const homes = [...counts.keys()].flatMap((node) => nodes[node] ?? []);
+  const spots = new Map<string, Point[]>();
+  for (const [node, count] of counts) {
+    const home = nodes[node];
+    if (!home || !holds(viewport, home)) continue;
+    const own: Point[] = [];
+    for (const { x, y } of LATTICE) {
+      if (own.length === count) break;
+      const at = { x: home.x + x * PITCH * radius, y: home.y + y * PITCH * radius };
+      const isFree =
+        contains(viewport, squareAround(at, radius)) &&
+        !solid.some((rect) => holds(rect, at)) &&
+        rings.every((ring) => distance(ring, at) > 0.6 * unit + radius) &&
+        // Keep each mark clearly nearest to its own node, or it would seem to belong to another.
+        homes.every(
+          (other) => other === home || distance(other, at) > distance(home, at) + 2 * radius,
+        ) &&
+        layout.cables.every(
+          (cable) => nearestPlace(cable, at).distance > radius + layout.cableWidth,
+        );
+      if (isFree) own.push(at);
+    }
+    spots.set(node, own);
+  }
+  return { radius, spots };
+}
+
+/** Returns the SVG path of a client mark: a cross if refused, a triangle if unknown, otherwise a disc. */
+export function clientMark(outcome: ClientOutcome, at: Point, radius: number): string {
+  const short = (n: number): number => Math.round(10 * n) / 10;
+  const [x, y, r, arm] = [short(at.x), short(at.y), short(radius), short(1.6 * radius)];
+  const d = 2 * r;
+  if (outcome === 'refused')
+    return `M${x} ${y}m${-arm / 2} ${-arm / 2}l${arm} ${arm}m0 ${-arm}l${-arm} ${arm}`;
+  if (outcome === 'overdrawn') return `M${x} ${y}m-${r} -${r}h${d}v${d}h-${d}Z`;
+  if (outcome === 'unknown') return `M${x} ${y}m0 -${r}l${r} ${d}h-${d}Z`;
+  return `M${x} ${y}m-${r} 0a${r} ${r} 0 1 0 ${d} 0a${r} ${r} 0 1 0 -${d} 0`;
+}

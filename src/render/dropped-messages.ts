@@ -1,0 +1,40 @@
+/** Timing of the cross that marks a dropped message, in wall-clock ms so that it is visible at any speed. */
+import type { DroppedMessageCross } from './paint.ts';
+import type { DotModel } from './map-model.ts';
+
+const APPEAR = 100;
+const HOLD = 1500;
+const FADE = 300;
+
+/** Dropped messages by id, with the wall time (ms) at which each was first seen. */
+export type DroppedMessageMarks = Map<number, { readonly dot: DotModel; readonly since: number }>;
+
+const opacityAt = (age: number): number =>
+  age < APPEAR ? age / APPEAR : age < HOLD ? 1 : Math.max(0, 1 - (age - HOLD) / FADE);
+
+/**
+ * Records a frame's dropped messages and returns the crosses to paint at wall time `now` (ms), the newest per
+ * cable. A cross outlives its frame until it fades, and does not reappear after fading.
+ */
+export const crossesAt = (
+  dropped: DroppedMessageMarks,
+  dots: readonly DotModel[],
+  now: number,
+): DroppedMessageCross[] => {
+  const listed = new Set<number>();
+  for (const dot of dots) {
+    if (!dot.died) continue;
+    listed.add(dot.id);
+    if (!dropped.has(dot.id)) dropped.set(dot.id, { dot, since: now });
+  }
+  const byCable = new Map<string, DroppedMessageCross>();
+  for (const [id, { dot, since }] of dropped) {
+    const opacity = opacityAt(now - since);
+    if (now - since >= HOLD + FADE) {
+      if (!listed.has(id)) dropped.delete(id);
+      continue;
+    }
+    byCable.set('fibre' in dot.at ? dot.at.fibre : dot.at.client, { dot, opacity });
+  }
+  return [...byCable.values()];
+};

@@ -1,0 +1,95 @@
+/** Geometry of the marks for link faults: waves, chevrons, labels, and the cables under a storm. */
+import { nearestPlace, pointOnCable } from './cable-curve.ts';
+import type { CableCurve } from './cable-curve.ts';
+import { distance, grown, overlaps, pathOf } from './geometry.ts';
+import type { Point, Rect } from './geometry.ts';
+import type { MapLayout } from './layout.ts';
+
+/** A storm's radius in drawing units, capped at STORM_SHARE of the viewport's shorter side. */
+const STORM_UNITS = 5;
+const STORM_SHARE = 0.16;
+
+export const stormRadius = ({ unit, width, height }: MapLayout): number =>
+  Math.min(STORM_UNITS * unit, STORM_SHARE * Math.min(width, height));
+
+/** Returns the links that pass within `radius` of a storm's centre, in layout order. */
+export const fibresUnder = (layout: MapLayout, middle: Point, radius: number): string[] =>
+  layout.cables
+    .filter((cable) => nearestPlace(cable, middle).distance <= radius)
+    .map(({ fibre }) => fibre);
+
+/** Returns the cable as a sine wave path that starts and ends on the cable. */
+export const wavePath = (curve: CableCurve, unit: number): string => {
+  const waves = Math.max(2, Math.round(curve.length / (1.5 * unit)));
+  const steps = waves * 8;
+  const points = Array.from({ length: steps + 1 }, (_, i): Point => {
+    const { x, y, angle } = pointOnCable(curve, (i / steps) * 1000);
+    const aside = 0.34 * unit * Math.sin((i / 8) * 2 * Math.PI);
+    return { x: x - Math.sin(angle) * aside, y: y + Math.cos(angle) * aside };
+  });
+  return pathOf(points);
+};
+
+/** Returns a straight curve between two nodes that have no direct cable. */
+export const straightCurve = (from: Point, to: Point): CableCurve => {
+  const length = Math.max(1, distance(from, to));
+  return { fibre: '', a: '', b: '', points: [from, to], lengths: [0, length], length };
+};
+
+const moved = (at: Point, along: number, aside: number, angle: number): Point => ({
+  x: at.x + Math.cos(angle) * along - Math.sin(angle) * aside,
+  y: at.y + Math.sin(angle) * along + Math.cos(angle) * aside,
+});
+
+/** Returns the path of a chevron at `where` (per mille) on a curve, pointing towards end a or b. */
+export const chevron = (
+  route: CableCurve,
+  where: number,
+  towards: 'a' | 'b',
+  unit: number,
+): string => {
+  const { x, y, angle } = pointOnCable(route, where);
+  const turned = towards === 'b' ? angle : angle + Math.PI;
+  const wing = (aside: number): Point => moved({ x, y }, -0.3 * unit, aside * unit, turned);
+  return pathOf([wing(-0.42), moved({ x, y }, 0.25 * unit, 0, turned), wing(0.42)]);
+};
+
+/** Returns the mark at the receiving end: a cross for blocked messages, two bars for held ones. */
+export const stopMark = (
+  route: CableCurve,
+  where: number,
+  kind: 'block' | 'hold',
+  unit: number,
+): string => {
+  const { x, y, angle } = pointOnCable(route, where);
+  const r = 0.36 * unit;
+  const corner = (along: number, aside: number): Point => moved({ x, y }, along, aside, angle);
+  if (kind === 'block') {
+    return pathOf([corner(-r, -r), corner(r, r)]) + pathOf([corner(-r, r), corner(r, -r)]);
+  }
+  const bar = (along: number): string => pathOf([corner(along, -1.2 * r), corner(along, 1.2 * r)]);
+  return bar(-0.5 * r) + bar(0.5 * r);
+};
+
+/** Candidate label positions on a cable, in per mille. The first free one wins, else the first. */
+const PLACES = [500, 420, 580, 340, 660, 260, 740] as const;
+/** Label positions for a one-way cable, whose middle is taken by chevrons. */
+const ASIDE = [320, 680, 250, 750] as const;
+
+export const plateOn = (
+  curve: CableCurve,
+  size: { readonly width: number; readonly height: number },
+  taken: readonly Rect[],
+  { width, height }: Pick<MapLayout, 'width' | 'height'>,
+  aside: boolean,
+): Rect => {
+  const options = (aside ? ASIDE : PLACES).map((where): Rect => {
+    const { x, y } = pointOnCable(curve, where);
+    const left = Math.min(Math.max(x - size.width / 2, 2), width - size.width - 2);
+    const top = Math.min(Math.max(y - size.height / 2, 2), height - size.height - 2);
+    return { x: left, y: top, ...size };
+  });
+  return (
+    options.find((rect) => taken.every((other) => !overlaps(grown(rect, 2), other))) ?? options[0]!
+  );
+};

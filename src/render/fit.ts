@@ -1,0 +1,98 @@
+/**
+ * Chooses the map's scale and position so that the network and its signs are as large as the viewport and overlays
+ * allow.
+ */
+import { overlaps } from './geometry.ts';
+import type { Point, Rect } from './geometry.ts';
+
+/** An object whose size in pixels is independent of the map's scale: a node, a sign or a pin. */
+export interface Marker {
+  /** The marker's anchor on the projected plane. */
+  readonly at: Point;
+  /** The marker's bounds in pixels, relative to its anchor. */
+  readonly rect: Rect;
+  /** True for a sign, which can move to another side of its node if it does not fit. */
+  readonly movable?: boolean;
+  /** True for part of a cable, which may pass under an overlay. */
+  readonly passes?: boolean;
+}
+
+/** A map transform: point `p` of the projected plane is drawn at `scale * p + shift`. */
+export interface MapFit {
+  readonly scale: number;
+  readonly shift: Point;
+}
+
+/** The smallest fraction to which the network shrinks so that signs can keep their default positions. */
+const LEAST_FOR_SIGNS = 0.55;
+/** Further scale factors tried, in order, to keep markers clear of overlays. */
+const SHRINK = [1, 0.97, 0.94, 0.91, 0.88, 0.85, 0.82, 0.78, 0.74, 0.7];
+/** Positions tried within the spare space, as fractions, centre first. */
+const SHARES = [0.5, 0.35, 0.65, 0.2, 0.8, 0, 1];
+const POSITIONS = SHARES.flatMap((x) => SHARES.map((y) => ({ x, y }))).toSorted(
+  (a, b) => Math.hypot(a.x - 0.5, a.y - 0.5) - Math.hypot(b.x - 0.5, b.y - 0.5),
+);
+/** Upper bound on the scale, in pixels per radian: a single street fills the viewport. */
+const LARGEST = 2 ** 24;
+
+const placed = ({ at, rect }: Marker, { scale, shift }: MapFit): Rect => ({
+  ...rect,
+  x: scale * at.x + shift.x + rect.x,
+  y: scale * at.y + shift.y + rect.y,
+});
+
+function boundsOf(markers: readonly Marker[], scale: number): Rect {
+  let [left, top, right, bottom] = [Infinity, Infinity, -Infinity, -Infinity];
+  for (const { at, rect } of markers) {
+    const [x, y] = [scale * at.x + rect.x, scale * at.y + rect.y];
+    left = Math.min(left, x);
+    top = Math.min(top, y);
+    right = Math.max(right, x + rect.width);
+    bottom = Math.max(bottom, y + rect.height);
+  }
+  return { x: left, y: top, width: right - left, height: bottom - top };
+}
+
+/** Finds by bisection the largest scale at which the markers fit in `area`. Returns 1 if none does. */
+function largestScale(markers: readonly Marker[], area: Rect): number {
+  let [fits, fails] = [1, LARGEST];
+  while (fails > 1.002 * fits) {
+    const scale = Math.sqrt(fits * fails);
+    const { width, height } = boundsOf(markers, scale);
+    if (width <= area.width && height <= area.height) fits = scale;
+    else fails = scale;
+  }
+  return fits;
+}
+
+/** Returns the largest fit in `area` with no marker under an overlay, or else the fit that covers the fewest. */
+export function fitMarkers(
+  markers: readonly Marker[],
+  area: Rect,
+  overlays: readonly Rect[],
+): MapFit {
+  const fixed = markers.filter(({ movable }) => !movable);
+  const [withSigns, bare] = [largestScale(markers, area), largestScale(fixed, area)];
+  const largest = Math.max(withSigns, LEAST_FOR_SIGNS * bare);
+  const solid = markers.filter(({ passes }) => !passes);
+  let best = { fit: { scale: largest, shift: { x: 0, y: 0 } }, cost: Infinity };
+  for (const share of SHRINK) {
+    const scale = share * largest;
+    const bounds = boundsOf(scale > withSigns ? fixed : markers, scale);
+    for (const position of POSITIONS) {
+      const shift = {
+        x: area.x - bounds.x + position.x * (area.width - bounds.width),
+        y: area.y - bounds.y + position.y * (area.height - bounds.height),
+      };
+      const fit = { scale, shift };
+      let cost = 0;
+      for (const marker of solid) {
+        const rect = placed(marker, fit);
+        if (overlays.some((overlay) => overlaps(overlay, rect))) cost += marker.movable ? 1 : 10;
+      }
+      if (cost === 0) return fit;
+      if (cost < best.cost) best = { fit, cost };
+    }
+  }
+  return best.fit;
+}

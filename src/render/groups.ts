@@ -1,0 +1,73 @@
+/** Computes the sides of a partition from the set of cut links. */
+import type { StrokePreview } from './map-model.ts';
+
+export type PreviewGroup = StrokePreview['groups'][number];
+
+interface Edge {
+  readonly fibre: string;
+  readonly a: string;
+  readonly b: string;
+}
+
+/** Returns the connected components. Hosts keep their order, and components are ordered by first host. */
+export const connectedComponents = (
+  hosts: readonly string[],
+  cables: readonly Edge[],
+  cut: ReadonlySet<string>,
+): string[][] => {
+  const found: string[][] = [];
+  const seen = new Set<string>();
+  for (const start of hosts) {
+    if (seen.has(start)) continue;
+    const reached = new Set([start]);
+    for (const host of reached) {
+      for (const { fibre, a, b } of cables) {
+        if (cut.has(fibre)) continue;
+        if (a === host) reached.add(b);
+        if (b === host) reached.add(a);
+      }
+    }
+    for (const host of reached) seen.add(host);
+    found.push(hosts.filter((host) => reached.has(host)));
+  }
+  return found;
+};
+
+/**
+ * Turns components into preview groups with fill patterns: plain for the largest (the last, on a tie), stripes for
+ * the first, dots for the rest.
+ */
+export const defaultGroups = (
+  parts: readonly (readonly string[])[],
+  nameOf: (host: string) => string,
+): PreviewGroup[] => {
+  const largest = Math.max(0, ...parts.map((part) => part.length));
+  const plain = parts.findLastIndex((part) => part.length === largest);
+  return parts.map((hosts, i) => ({
+    name: hosts.map(nameOf).join(', '),
+    hosts,
+    pattern: i === plain ? 2 : i === 0 ? 1 : 3,
+  }));
+};
+
+/**
+ * Adds each junction (a node without a replica) to the group that it is still connected to. Returns `groups`
+ * itself if there are no junctions.
+ */
+export const withJunctions = <G extends { readonly hosts: readonly string[] }>(
+  groups: readonly G[],
+  nodes: readonly string[],
+  cables: readonly Edge[],
+  cut: ReadonlySet<string>,
+): readonly G[] => {
+  const known = new Set(groups.flatMap(({ hosts }) => hosts));
+  if (nodes.every((node) => known.has(node))) return groups;
+  const parts = connectedComponents(nodes, cables, cut);
+  return groups.map((group) => {
+    const part = parts.find((each) => group.hosts.some((host) => each.includes(host)));
+    return {
+      ...group,
+      hosts: [...group.hosts, ...(part ?? []).filter((node) => !known.has(node))],
+    };
+  });
+};

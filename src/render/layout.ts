@@ -1,0 +1,360 @@
+/**
+ * Lays out the map for a viewport size: projection, nodes, cables, signs (value labels) and clients. Pure, so it
+ * gives the same result at build time and in the browser.
+ */
+import type { LandRing, LonLat, MapAtlas, SignSpot } from '../atlas/mumbai.ts';
+import { bowedCable } from './cable-curve.ts';
+import type { CableCurve } from './cable-curve.ts';
+import { clearPins } from './clear-pins.ts';
+import { clashesOf, clearSigns } from './clear-signs.ts';
+import type { UnplacedSign } from './clear-signs.ts';
+import { clipped, clockwise, smoothed, thinned } from './coast.ts';
+import { fitMarkers } from './fit.ts';
+import type { Marker } from './fit.ts';
+import { grown, squareAround } from './geometry.ts';
+import type { Point, Rect } from './geometry.ts';
+import { PROJECTIONS } from './projection.ts';
+import { signMeasures, placeSign, signRect, signSize } from './sign-box.ts';
+import type { SignSize } from './sign-box.ts';
+import { withFlags } from './tags.ts';
+import { textWidth } from './text-width.ts';
+
+export type LayoutKind = 'wide' | 'phone';
+
+export interface ViewportSize {
+  readonly width: number;
+  readonly height: number;
+  /** The browser's font size relative to the default. Defaults to 1. */
+  readonly letter?: number;
+}
+
+/** The content that determines the size of a sign (a replica's value label on the map). */
+export interface SignText {
+  readonly host: string;
+  readonly name: string;
+  readonly shortName: string;
+  readonly value: string;
+  /** Number of replicas that share the sign, each with a status lamp. Defaults to 1. */
+  readonly lamps?: number;
+  /** True if the sign has an extra line for the age of its value. */
+  readonly aged?: boolean;
+  /** What that line says, where the sign must be as wide. */
+  readonly note?: string;
+  /** The longest text that the leader tag may show. If undefined, the tag is only a flag. */
+  readonly tag?: string;
+}
+
+export interface SignBox {
+  readonly host: string;
+  readonly rect: Rect;
+  /** The full or short name, whichever this layout uses. */
+  readonly name: string;
+  readonly bandHeight: number;
+  readonly nameSize: number;
+  readonly valueSize: number;
+  /** Width of one character cell of the split-flap display. */
+  readonly cell: number;
+  /** The line from the node to the sign. */
+  readonly stem: readonly [Point, Point];
+  /** Bounds of the leader tag; a square if only the flag fits. */
+  readonly flag: Rect;
+}
+
+/** A closed outline: `ring` is thinned for normal drawing, `fine` has full detail for zooming. */
+export interface Outline {
+  readonly ring: readonly Point[];
+  readonly fine: readonly Point[];
+}
+
+export interface LandShape extends Outline {
+  readonly id: string;
+  readonly kind: LandRing['kind'];
+  /** Hosts whose partition side may tint this land. */
+  readonly hosts: readonly string[];
+}
+
+export interface PersonSpot {
+  readonly client: string;
+  readonly foot: Point;
+  readonly pin: Point;
+}
+
+export interface MapLayout extends ViewportSize {
+  readonly kind: LayoutKind;
+  /** The drawing unit in pixels: the root font size on wide screens, a little less on a phone. */
+  readonly unit: number;
+  /** True in presenter view, where labels use larger text. */
+  readonly room: boolean;
+  readonly cableWidth: number;
+  readonly nodes: Readonly<Record<string, Point>>;
+  readonly cables: readonly CableCurve[];
+  readonly signs: readonly SignBox[];
+  readonly people: readonly PersonSpot[];
+  readonly lands: readonly LandShape[];
+  readonly lakes: readonly Outline[];
+  /** Nodes drawn offset from their site, because several share it. */
+  readonly racks: readonly string[];
+  /** Zero-length links between hosts of the same site. They cannot be cut. */
+  readonly joints: readonly { readonly fibre: ''; readonly a: string; readonly b: string }[];
+  /** Faint border lines drawn on the land. */
+  readonly borders: readonly (readonly Point[])[];
+  /** Position of the sea's label, or null if no coast is known. */
+  readonly seaName: Point | null;
+  /** Zoom factor; 1 shows the whole map. */
+  readonly scale: number;
+  /** Screen position of the whole map's top left corner, used to anchor fill patterns. */
+  readonly origin: Point;
+  /** Minimum distance between two labels. */
+  readonly gap: number;
+  /** Parts of the viewport covered by other page elements. */
+  readonly overlays: readonly Rect[];
+}
+
+const PHONE_UNIT = 13.8;
+/** The smallest unit at which amounts are legible from a distance when several maps share a projector. */
+const PART_UNIT = 17;
+
+/** True in presenter view; `part` if the map shares that view with other maps. */
+export type PresenterScale = boolean | 'part';
+
+/** Returns a label's font size in pixels. `usual` is in drawing units; presenter view uses one larger size. */
+export const plateType = (
+  { room: presenter, unit }: Pick<MapLayout, 'room' | 'unit'>,
+  usual: number,
+  least = 12,
+): number => Math.max(least, (presenter ? 1.42 : usual) * unit);
+/** The map's viewport on a 1280x720 page, where a unit is 16 px. */
+const REFERENCE = { width: 704, height: 660, unit: 16 };
+
+/** A viewport narrower or shorter than this gets the phone layout. */
+const PHONE_UNDER: ViewportSize = { width: 560, height: 400 };
+
+/** Returns the default layout kind for a viewport size. */
+export const kindFor = ({ width, height, letter = 1 }: ViewportSize): LayoutKind =>
+  width < PHONE_UNDER.width * letter || height < PHONE_UNDER.height * letter ? 'phone' : 'wide';
+
+/** Scale factor for signs in presenter view. */
+const PRESENTER_SCALE = 1.18;
+
+/** Returns the viewport's size relative to the smallest one that fits the phone layout's signs. */
+const onPhones = ({ width, height }: ViewportSize): number => Math.min(width / 360, height / 260);
+
+const unitFor = (kind: LayoutKind, size: ViewportSize, presenter: PresenterScale): number => {
+  if (presenter === 'part') return Math.max(PART_UNIT, PHONE_UNIT * onPhones(size));
+  if (kind === 'phone') return PHONE_UNIT * (presenter ? Math.max(1, onPhones(size)) : 1);
+  const scale = Math.min(size.width / REFERENCE.width, size.height / REFERENCE.height);
+  if (presenter) return Math.max(16, PRESENTER_SCALE * REFERENCE.unit * scale);
+  return Math.min(22, Math.max(12, REFERENCE.unit * scale));
+};
+
+/** Margins between the outermost markers and the viewport's edges, in drawing units. */
+const MARGINS = { wide: { x: 1.2, y: 2 }, phone: { x: 0.4, y: 0.15 }, bare: { x: 3, y: 3 } };
+
+type Spotted = readonly { readonly sign: SignSize; readonly usual: SignSpot }[];
+
+/** Returns a projection that fits the network (nodes, cables, clients and signs), not the land. */
+const fitProjection = (
+  atlas: MapAtlas,
+  signs: Spotted,
+  bent: LayoutKind,
+  viewport: Pick<MapLayout, 'width' | 'height' | 'kind' | 'unit' | 'room' | 'gap' | 'overlays'>,
+): ((place: LonLat) => Point) => {
+  const { unit } = viewport;
+  const plane = PROJECTIONS[atlas.projection ?? 'mercator'];
+  const offset = ({ dx, dy } = { dx: 0, dy: 0 }): Point => ({ x: dx * unit, y: dy * unit });
+  const at = (host: string): Point => plane(atlas.hosts[host] ?? [0, 0]);
+  const passing = (point: Point): Marker => ({
+    at: point,
+    rect: squareAround(offset(), 0),
+    passes: true,
+  });
+  const markers: Marker[] = [
+    ...Object.keys(atlas.hosts).map((host) => ({
+      at: at(host),
+      rect: squareAround(offset(atlas.racks?.[host]), 0.8 * unit),
+    })),
+    ...Object.values(atlas.clients).map((person) => ({
+      at: plane(person.at),
+      rect: squareAround(offset(person.pin), 0.9 * unit),
+    })),
+    ...signs.map(({ sign, usual }) => ({
+      at: at(sign.text.host),
+      rect: signRect(offset(atlas.racks?.[sign.text.host]), usual, sign, unit),
+      movable: true,
+    })),
+    ...atlas.cables
+      .filter(({ a, b }) => atlas.hosts[a] && atlas.hosts[b])
+      .flatMap((cable) => bowedCable('', cable, at(cable.a), at(cable.b), cable.bow[bent]).points)
+      .map(passing),
+    ...(atlas.shows ?? []).map(plane).map(passing),
+  ];
+  if (markers.length === 0) return plane;
+  const margin = MARGINS[signs.length === 0 ? 'bare' : viewport.room ? 'phone' : viewport.kind];
+  const [x, y] = [margin.x * unit, margin.y * unit];
+  const area = { x, y, width: viewport.width - 2 * x, height: viewport.height - 2 * y };
+  const overlays = viewport.overlays.map((overlay) => grown(overlay, viewport.gap / 2));
+  const { scale, shift } = fitMarkers(markers, area, overlays);
+  return (place) => {
+    const point = plane(place);
+    return { x: scale * point.x + shift.x, y: scale * point.y + shift.y };
+  };
+};
+
+/** Font size of the leader tag. */
+export const tagType = (layout: Pick<MapLayout, 'room' | 'unit'>): number => plateType(layout, 0.8);
+export const tagHeight = (layout: Pick<MapLayout, 'room' | 'unit'>): number =>
+  1.4 * tagType(layout);
+
+/** Width of the leader tag: a square for the flag, plus the text. */
+export const tagWidth = (layout: Pick<MapLayout, 'room' | 'unit'>, text = ''): number =>
+  tagHeight(layout) + (text === '' ? 0 : textWidth(`${text} `, tagType(layout)));
+
+/** Coastline points closer than this many pixels are merged. */
+export const COAST_GAP = 1.5;
+
+/** Returns the clip rectangle for land: slightly larger than the viewport, so that clipped edges are not visible. */
+export const frameOf = ({ width, height }: ViewportSize): Rect => ({
+  x: -24,
+  y: -24,
+  width: width + 48,
+  height: height + 48,
+});
+
+const landShapes = (
+  atlas: MapAtlas,
+  size: ViewportSize,
+  project: (place: LonLat) => Point,
+): Pick<MapLayout, 'lands' | 'lakes' | 'borders'> => {
+  const frame = frameOf(size);
+  const outline = (points: readonly LonLat[]): Outline => {
+    const ring = smoothed(clockwise(points.map(project)), atlas.rounds ?? 2);
+    return {
+      ring: thinned(clipped(ring, frame), COAST_GAP),
+      fine: clipped(smoothed(ring, 1), frame),
+    };
+  };
+  const lands = atlas.rings.map((ring) => ({
+    id: ring.id,
+    kind: ring.kind,
+    ...outline(ring.points),
+    hosts:
+      ring.hosts.length > 0
+        ? ring.hosts
+        : (atlas.rings.find(({ id }) => id === ring.follows)?.hosts ?? []),
+  }));
+  return {
+    lands: lands.filter(({ ring }) => ring.length > 2),
+    lakes: atlas.lakes.map(outline).filter(({ ring }) => ring.length > 2),
+    borders: (atlas.borders ?? []).map((line) => line.map(project)),
+  };
+};
+
+const seaNameSpot = (nodes: Readonly<Record<string, Point>>, unit: number): Point | null => {
+  const [north, south] = [nodes['worli'], nodes['nariman-point']];
+  return north && south ? { x: 1.4 * unit, y: (north.y + south.y) / 2 } : null;
+};
+
+/** Below this height-to-width ratio, a phone layout uses the atlas's `low` sign positions, if any. */
+const LOW = 0.8;
+
+/** Lays out the network and its signs for one drawing unit size. */
+function arrange(
+  atlas: MapAtlas,
+  size: ViewportSize,
+  texts: readonly SignText[],
+  {
+    kind,
+    unit,
+    room: presenter,
+    overlays,
+  }: { kind: LayoutKind; unit: number; room: PresenterScale; overlays: readonly Rect[] },
+) {
+  const gap = kind === 'phone' ? 4 : 8;
+  // If the map gets only a small part of the projector, larger labels would be truncated or land on the wrong
+  // side.
+  const isLarge = presenter === 'part' || (presenter && kind === 'wide');
+  const viewport = { ...size, kind, unit, gap, overlays, room: isLarge };
+  const spotted = texts.flatMap((text) => {
+    const spots = atlas.signs[text.host];
+    const usual = (presenter && spots?.room) || spots?.[kind];
+    return usual && atlas.hosts[text.host]
+      ? [{ sign: signSize(text, kind, unit, presenter), usual }]
+      : [];
+  });
+  // In presenter view signs are as large relative to the map as on a phone, so use the phone's cable curves.
+  const bent = presenter ? 'phone' : kind;
+  const project = fitProjection(atlas, spotted, bent, viewport);
+  const nodes = Object.fromEntries(
+    Object.entries(atlas.hosts).map(([host, place]) => {
+      const { x, y } = project(place);
+      const { dx, dy } = atlas.racks?.[host] ?? { dx: 0, dy: 0 };
+      return [host, { x: x + dx * unit, y: y + dy * unit }];
+    }),
+  );
+  const cables = atlas.cables.flatMap(({ fibre, a, b, bow }) => {
+    const from = nodes[a];
+    const to = nodes[b];
+    return from && to ? [bowedCable(fibre, { a, b }, from, to, bow[bent])] : [];
+  });
+  const measures = signMeasures(kind, presenter);
+  const boards = spotted.map(({ sign, usual }): UnplacedSign => ({
+    usual,
+    at: (spot) => placeSign(sign, nodes[sign.text.host]!, spot, unit, size, measures),
+  }));
+  const pinned = Object.entries(atlas.clients).map(([client, { at, pin }]) => {
+    const foot = project(at);
+    return { client, foot, pin: { x: foot.x + pin.dx * unit, y: foot.y + pin.dy * unit } };
+  });
+  const people = clearPins(pinned, { ...viewport, nodes });
+  const around = { ...viewport, nodes, cables, people };
+  const signs = clearSigns(boards, around);
+  const clashes = clashesOf(around);
+  const othersOf = (rect: Rect) => signs.map((sign) => sign.rect).filter((other) => other !== rect);
+  const hidden = signs.reduce((sum, { rect }) => sum + clashes(rect, othersOf(rect)).hidden, 0);
+  return { project, around, signs, hidden };
+}
+
+/** Scale factors tried in turn while signs still cover something. Not used on a projector. */
+const SMALLER = [0.92, 0.84, 0.76];
+
+/** Lays out the map. Deterministic; text widths are generous estimates. */
+export const layOut = (
+  drawn: MapAtlas,
+  size: ViewportSize,
+  texts: readonly SignText[],
+  given?: LayoutKind,
+  presenter: PresenterScale = false,
+  overlays: readonly Rect[] = [],
+): MapLayout => {
+  const kind = given ?? (presenter === 'part' ? 'phone' : kindFor(size));
+  const low = kind === 'phone' && size.height < LOW * size.width;
+  const atlas = { ...drawn, ...(kind === 'phone' && drawn.phone), ...(low && drawn.low) };
+  // A larger browser font is equivalent to the default font in a smaller viewport.
+  const { letter = 1 } = size;
+  const normalized = { width: size.width / letter, height: size.height / letter };
+  const unit = letter * unitFor(kind, normalized, presenter);
+  const at = (share: number) =>
+    arrange(atlas, size, texts, { kind, unit: share * unit, room: presenter, overlays });
+  const isProjected = presenter === 'part' || (presenter && kind === 'wide' && letter === 1);
+  let best = at(1);
+  for (const share of isProjected ? [] : SMALLER) {
+    if (best.hidden === 0) break;
+    const smaller = at(share);
+    if (smaller.hidden < best.hidden) best = smaller;
+  }
+  const { project, around, signs } = best;
+  const sea = atlas.sea && project(atlas.sea);
+  const tag = (text?: string) => ({ width: tagWidth(around, text), height: tagHeight(around) });
+  const flags = { named: tag(texts.find((text) => text.tag)?.tag), bare: tag() };
+  return {
+    ...around,
+    cableWidth: kind === 'phone' ? 2.2 : 0.2 * around.unit,
+    signs: withFlags(signs, around, flags),
+    ...landShapes(atlas, size, project),
+    racks: Object.keys(atlas.racks ?? {}),
+    joints: Object.entries(atlas.beside ?? {}).map(([a, b]) => ({ fibre: '', a, b })),
+    seaName: sea ?? seaNameSpot(around.nodes, around.unit),
+    scale: 1,
+    origin: { x: 0, y: 0 },
+  };
+};

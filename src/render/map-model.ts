@@ -1,0 +1,118 @@
+/** The map's view model. Geometry is computed from it here, and ui/map renders the result. */
+
+/** A replica's status light. `refusing`: up, but with no quorum at all; `read-only`: no write quorum. */
+export type ReplicaLampState = 'running' | 'refusing' | 'read-only' | 'paused' | 'crashed';
+
+export interface SignModel {
+  readonly host: string;
+  readonly name: string;
+  readonly shortName: string;
+  /** Formatted value, e.g. "₹500". */
+  readonly value: string;
+  readonly lamp: ReplicaLampState;
+  readonly leader: boolean;
+  /** `leads` is the leader tag's text; `tagRoom` is the longest text to reserve space for. */
+  readonly leads?: string;
+  readonly tagRoom?: string;
+  /** The replicas of one site that share this sign, each with a status lamp. Undefined for a single replica. */
+  readonly copies?: readonly SignModel[];
+  /**
+   * Set if `value` is a word (the replicas differ, or hold nothing): the amount to size the sign for, like other
+   * signs.
+   */
+  readonly room?: string;
+  /** The value's age as text, or '' if there is no value yet. Undefined if ages are not shown. */
+  readonly age?: string;
+  /** What the value is, or whose; in the place of `age`. */
+  readonly note?: string;
+  /** It shows another service than the one that is looked at. */
+  readonly isOtherService?: boolean;
+  readonly isNegative?: boolean;
+  /** True if the replica is missing an acknowledged write. Drawn as a folded corner. */
+  readonly stale: boolean;
+  /** One full sentence for assistive technology. */
+  readonly label: string;
+  /** True if the focused sign's replica cannot reach this replica. */
+  readonly dimmed: boolean;
+}
+
+export interface CableModel {
+  readonly fibre: string;
+  readonly name: string;
+  readonly state: 'normal' | 'asked' | 'cut';
+  /** Position of the cut, in per mille from end a. */
+  readonly where: number;
+  readonly label: string;
+  /** The faults injected on this link, as keywords for CSS. */
+  readonly strain?: string;
+  readonly medium?: 'satellite';
+}
+
+export interface PersonModel {
+  readonly client: string;
+  readonly initial: string;
+  readonly shape: 'disc' | 'square';
+  readonly label: string;
+  /** The host that the client was moved to. Undefined if the client is at home. */
+  readonly at?: string;
+}
+
+export interface Statement {
+  readonly full: string;
+  readonly brief: string;
+}
+
+export interface ChipModel {
+  readonly group: string;
+  readonly pattern: 1 | 2 | 3;
+  readonly name: string;
+  readonly copies: string;
+  /** The replica count in short form, e.g. "2/5". */
+  readonly short: string;
+  /** What this side of the partition can do, in full and brief form. Null if there is nothing to show. */
+  readonly statement: Statement | null;
+  /** The longest possible statement. Space is reserved for it so that the chip does not move later. */
+  readonly room: Statement;
+  readonly hosts: readonly string[];
+}
+
+/** An in-flight message to paint, with its position along its route. */
+export interface DotModel {
+  readonly id: number;
+  readonly shape: 'request' | 'copy' | 'vote' | 'answer';
+  readonly weight: 'hero' | 'related' | 'background';
+  /** Position on a link (per mille from end a) or on a client's access link (0 = client, 1000 = site). */
+  readonly at:
+    | { readonly fibre: string; readonly where: number }
+    | { readonly client: string; readonly where: number };
+  readonly heading: 1 | -1;
+  readonly died: boolean;
+  readonly label: string | null;
+  /** The protocol's name for the message. Undefined if names are not shown. */
+  readonly name?: string;
+}
+
+export interface MapModel {
+  readonly signs: readonly SignModel[];
+  readonly cables: readonly CableModel[];
+  readonly people: readonly PersonModel[];
+  readonly chips: readonly ChipModel[];
+  /** The "2 of 5" counter beside a host. */
+  readonly counter: {
+    readonly host: string;
+    readonly have: number;
+    readonly of: number;
+    readonly text: string;
+  } | null;
+}
+
+/** Data for the bubble that previews a cut while the user draws it. */
+export interface StrokePreview {
+  readonly fibres: readonly string[];
+  readonly where: readonly number[];
+  readonly groups: readonly {
+    readonly name: string;
+    readonly hosts: readonly string[];
+    readonly pattern: 1 | 2 | 3;
+  }[];
+}

@@ -1,0 +1,35 @@
+/** Chooses which messages show their names: a few at a time, each long enough to be read. */
+import type { DotModel } from './map-model.ts';
+
+/** Minimum wall time (ms) for which a name is shown, even after its message arrives. */
+const LEAST_MS = 700;
+const WEIGHTS = ['hero', 'related', 'background'] as const;
+
+/** For each name on screen: its message at the last known position, and when it first appeared. */
+export type NamesShown = Map<string, { readonly dot: DotModel; readonly since: number }>;
+
+/** Updates `shown` to wall time `now`, and returns the messages to name: at most `most`, no name twice. */
+export function namedAt(
+  shown: NamesShown,
+  dots: readonly DotModel[],
+  now: number,
+  most: number,
+): DotModel[] {
+  const named = dots.filter(({ name, died }) => name !== undefined && !died);
+  for (const [name, { dot, since }] of shown) {
+    const moved = named.find(({ id }) => id === dot.id);
+    if (moved) shown.set(name, { dot: moved, since });
+    else if (now - since > LEAST_MS) shown.delete(name);
+  }
+  // Name heartbeats and background traffic only while no user-triggered message is in flight.
+  const isBusy = dots.some(({ weight, died }) => weight !== 'background' && !died);
+  for (const [name, { dot }] of shown)
+    if (isBusy && dot.weight === 'background') shown.delete(name);
+  for (const weight of isBusy ? WEIGHTS.slice(0, 2) : WEIGHTS) {
+    for (const dot of named) {
+      if (dot.weight !== weight || shown.size >= most || shown.has(dot.name!)) continue;
+      shown.set(dot.name!, { dot, since: now });
+    }
+  }
+  return [...shown.values()].map(({ dot }) => dot);
+}

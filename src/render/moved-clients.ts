@@ -1,0 +1,50 @@
+/** Positions moved clients beside their new host, clear of other objects. */
+import { distance, distanceToRect, holds } from './geometry.ts';
+import type { Point } from './geometry.ts';
+import type { MapLayout, PersonSpot } from './layout.ts';
+
+/** Distance from the node to the pin's centre (FAR) and the pin's clearance (CLEAR), in drawing units. */
+const FAR = 2.1;
+const CLEAR = 1.1;
+const DIRECTIONS = 16;
+
+/** Returns the distance from `at` to the nearest obstacle, capped at the clearance. */
+function clearanceAt(layout: MapLayout, others: readonly PersonSpot[], at: Point): number {
+  const viewport = { x: 0, y: 0, width: layout.width, height: layout.height };
+  if (!holds(viewport, at)) return -Infinity;
+  const signs = layout.signs.flatMap(({ rect, flag }) => [
+    distanceToRect(at, rect),
+    distanceToRect(at, flag),
+  ]);
+  const pins = others.map(({ pin }) => distance(at, pin) - CLEAR * layout.unit);
+  const cables = layout.cables.flatMap(({ points }) => points.map((p) => distance(at, p)));
+  const nodes = Object.values(layout.nodes).map((node) => distance(at, node));
+  return Math.min(CLEAR * layout.unit, ...signs, ...pins, ...cables, ...nodes);
+}
+
+/** Returns the layout with moved clients beside their hosts. `moved` maps client id to host id. */
+export function withMovedClients(layout: MapLayout, moved: ReadonlyMap<string, string>): MapLayout {
+  if (moved.size === 0) return layout;
+  const settled = layout.people.filter(({ client }) => !moved.has(client));
+  for (const spot of layout.people) {
+    const foot = layout.nodes[moved.get(spot.client) ?? ''];
+    if (!foot) {
+      if (moved.has(spot.client)) settled.push(spot);
+      continue;
+    }
+    const pins = Array.from({ length: DIRECTIONS }, (_, i): Point => {
+      const turn = (2 * Math.PI * i) / DIRECTIONS;
+      const far = FAR * layout.unit;
+      return { x: foot.x + far * Math.cos(turn), y: foot.y + far * Math.sin(turn) };
+    });
+    const best = pins.reduce((a, b) =>
+      clearanceAt(layout, settled, b) > clearanceAt(layout, settled, a) ? b : a,
+    );
+    settled.push({ client: spot.client, foot, pin: best });
+  }
+  // Preserve the clients' order, which keys and tether lines depend on.
+  return {
+    ...layout,
+    people: layout.people.map(({ client }) => settled.find((spot) => spot.client === client)!),
+  };
+}

@@ -1,0 +1,352 @@
+/**
+ * Paints messages on a 2D context, without DOM access so that it could run in a worker. Shape shows the kind, size
+ * the importance, and a cross a dropped message.
+ */
+import { pointOnCable, portion } from './cable-curve.ts';
+import type { CableCurve } from './cable-curve.ts';
+import { distance, grown, holds, lerpPoint, overlaps } from './geometry.ts';
+import type { Point, Rect } from './geometry.ts';
+import { plateType } from './layout.ts';
+import type { MapLayout, ViewportSize } from './layout.ts';
+import type { DotModel } from './map-model.ts';
+import { textWidth } from './text-width.ts';
+
+/** Colours as plain CSS colour strings, resolved once per theme. */
+export interface Palette {
+  readonly page: string;
+  readonly ink: string;
+  readonly act: string;
+  readonly casing: string;
+  readonly edge: string;
+  readonly glow: string;
+  readonly font: string;
+}
+
+/** A dropped message and the opacity of its cross, 0..1. */
+export interface DroppedMessageCross {
+  readonly dot: DotModel;
+  readonly opacity: number;
+}
+
+/** The subset of the canvas API that the painters use, so that other targets can implement it. */
+export type PaintContext = Pick<
+  CanvasRenderingContext2D,
+  | 'arc'
+  | 'beginPath'
+  | 'closePath'
+  | 'fill'
+  | 'fillRect'
+  | 'fillStyle'
+  | 'fillText'
+  | 'font'
+  | 'globalAlpha'
+  | 'lineCap'
+  | 'lineJoin'
+  | 'lineTo'
+  | 'lineWidth'
+  | 'moveTo'
+  | 'rect'
+  | 'restore'
+  | 'rotate'
+  | 'roundRect'
+  | 'save'
+  | 'stroke'
+  | 'strokeStyle'
+  | 'textAlign'
+  | 'textBaseline'
+  | 'translate'
+>;
+type Place = Point & { readonly angle: number };
+
+const RADIUS = { hero: 0.62, related: 0.41, background: 0.17 } as const;
+const DEAD_RADIUS = 0.72;
+const FAINT = 0.6;
+
+/** Cable curves and client access paths by id, so that painting a frame needs no search. */
+export interface Routes {
+  readonly cables: ReadonlyMap<string, CableCurve>;
+  readonly legs: ReadonlyMap<string, readonly Point[]>;
+}
+
+/** Builds the routes. A client's access path runs from its pin via the pin's foot to the nearest node. */
+export const routesOf = (layout: MapLayout): Routes => ({
+  cables: new Map(layout.cables.map((cable) => [cable.fibre, cable])),
+  legs: new Map(
+    layout.people.map(({ client, foot, pin }) => {
+      const nodes = Object.values(layout.nodes);
+      const node = nodes.reduce((a, b) => (distance(b, foot) < distance(a, foot) ? b : a), pin);
+      return [client, distance(node, foot) < 1 ? [pin, node] : [pin, foot, node]];
+    }),
+  ),
+});
+
+const placeOnLeg = (leg: readonly Point[], where: number): Place => {
+  const a = leg[0] ?? { x: 0, y: 0 };
+  const b = leg.at(-1) ?? a;
+  const middle = leg.length > 2 ? (leg[1] ?? b) : lerpPoint(a, b, 0.5);
+  const t = where / 500;
+  const [from, to, along] = t < 1 ? [a, middle, t] : [middle, b, t - 1];
+  const at = lerpPoint(from, to, along);
+  return { ...at, angle: Math.atan2(to.y - from.y, to.x - from.x) };
+};
+
+/** Returns a message's position and heading, or null if its route is unknown. */
+export const messagePosition = (routes: Routes, dot: DotModel): Place | null => {
+  const cable = 'fibre' in dot.at ? routes.cables.get(dot.at.fibre) : undefined;
+  const leg = 'client' in dot.at ? routes.legs.get(dot.at.client) : undefined;
+  const at = cable ? pointOnCable(cable, dot.at.where) : leg ? placeOnLeg(leg, dot.at.where) : null;
+  return at && (dot.heading === 1 ? at : { ...at, angle: at.angle + Math.PI });
+};
+
+/** The request shape: a forward-pointing pentagon, as offsets in radii along and across its heading. */
+const REQUEST = [
+  [-1, -0.8],
+  [0.3, -0.8],
+  [1.15, 0],
+  [0.3, 0.8],
+  [-1, 0.8],
+] as const;
+
+/** Starts a path with a message's shape. Avoids canvas transforms, as a frame may have thousands. */
+const trace = (ctx: PaintContext, shape: DotModel['shape'], at: Place, r: number): void => {
+  const { x, y } = at;
+  ctx.beginPath();
+  if (shape === 'copy') {
+    ctx.rect(x - r * 0.88, y - r * 0.88, r * 1.76, r * 1.76);
+  } else if (shape === 'answer') {
+    ctx.arc(x, y, r * 0.85, 0, 2 * Math.PI);
+  } else if (shape === 'vote') {
+    ctx.moveTo(x, y - r * 1.2);
+    ctx.lineTo(x + r * 1.2, y);
+    ctx.lineTo(x, y + r * 1.2);
+    ctx.lineTo(x - r * 1.2, y);
+    ctx.closePath();
+  } else {
+    const [cos, sin] = [r * Math.cos(at.angle), r * Math.sin(at.angle)];
+    for (const [ahead, aside] of REQUEST) {
+      ctx.lineTo(x + ahead * cos - aside * sin, y + ahead * sin + aside * cos);
+    }
+    ctx.closePath();
+  }
+};
+
+const paintShape = (
+  ctx: PaintContext,
+  at: Place,
+  shape: DotModel['shape'],
+  r: number,
+  palette: Palette,
+): void => {
+  trace(ctx, shape, at, r);
+  const ring = shape === 'answer';
+  const rim = Math.max(1.5, r * 0.5);
+  ctx.lineWidth = ring ? rim + 3.2 : 3.2;
+  ctx.strokeStyle = palette.casing;
+  ctx.stroke();
+  ctx.fillStyle = ring ? palette.page : palette.act;
+  ctx.fill();
+  if (!ring) return;
+  ctx.lineWidth = rim;
+  ctx.strokeStyle = palette.act;
+  ctx.stroke();
+};
+
+/** Paints background messages small and plain, since there may be thousands. */
+const paintFaint = (
+  ctx: PaintContext,
+  routes: Routes,
+  dots: readonly DotModel[],
+  r: number,
+  palette: Palette,
+): void => {
+  ctx.globalAlpha = FAINT;
+  ctx.fillStyle = palette.act;
+  ctx.strokeStyle = palette.act;
+  ctx.lineWidth = 1.5;
+  for (const dot of dots) {
+    if (dot.weight !== 'background' || dot.died) continue;
+    const at = messagePosition(routes, dot);
+    if (at === null) continue;
+    if (dot.shape === 'copy') {
+      ctx.fillRect(at.x - r * 0.88, at.y - r * 0.88, r * 1.76, r * 1.76);
+      continue;
+    }
+    trace(ctx, dot.shape, at, r);
+    if (dot.shape === 'answer') ctx.stroke();
+    else ctx.fill();
+  }
+  ctx.globalAlpha = 1;
+};
+
+const paintDeath = (
+  ctx: PaintContext,
+  unit: number,
+  at: Place,
+  death: DroppedMessageCross,
+  palette: Palette,
+): void => {
+  const arm = 0.28 * unit;
+  const { x, y } = at;
+  ctx.globalAlpha = death.opacity;
+  trace(ctx, death.dot.shape, at, DEAD_RADIUS * unit);
+  ctx.lineJoin = 'round';
+  ctx.lineWidth = 5;
+  ctx.strokeStyle = palette.casing;
+  ctx.stroke();
+  ctx.fillStyle = palette.page;
+  ctx.fill();
+  ctx.lineWidth = 1.8;
+  ctx.strokeStyle = palette.ink;
+  ctx.stroke();
+  ctx.beginPath();
+  ctx.moveTo(x - arm, y - arm);
+  ctx.lineTo(x + arm, y + arm);
+  ctx.moveTo(x + arm, y - arm);
+  ctx.lineTo(x - arm, y + arm);
+  ctx.lineCap = 'round';
+  ctx.lineWidth = 0.2 * unit;
+  ctx.stroke();
+  ctx.globalAlpha = 1;
+};
+
+/** Places a message's label below, above, right or left of it, wherever it overlaps the least. */
+const labelCorner = (
+  layout: MapLayout,
+  at: Point,
+  size: ViewportSize,
+  taken: readonly Rect[],
+): Point => {
+  const { width, height } = size;
+  const tries = [1.55, 2.7]
+    .flatMap((units) => {
+      const away = units * layout.unit;
+      return [
+        { x: at.x - width / 2, y: at.y + away - height / 2 },
+        { x: at.x - width / 2, y: at.y - away - height / 2 },
+        { x: at.x + 0.7 * away, y: at.y - height / 2 },
+        { x: at.x - 0.7 * away - width, y: at.y - height / 2 },
+      ];
+    })
+    .map(({ x, y }) => ({
+      x: Math.min(layout.width - width - 4, Math.max(4, x)),
+      y: Math.min(layout.height - height - 4, Math.max(4, y)),
+    }));
+  const nodes = Object.values(layout.nodes);
+  const hidden = (corner: Point): number => {
+    const rect = { ...corner, ...size };
+    const near = grown(rect, 0.5 * layout.unit);
+    return (
+      4 * taken.filter((other) => overlaps(other, rect)).length +
+      2 * layout.signs.filter((sign) => overlaps(sign.rect, rect)).length +
+      nodes.filter((node) => holds(near, node)).length +
+      2 * layout.people.filter(({ pin }) => holds(grown(rect, layout.unit), pin)).length
+    );
+  };
+  return tries.reduce((best, corner) => (hidden(corner) < hidden(best) ? corner : best));
+};
+
+/** `isName` marks a protocol message name, drawn less prominently than the label of a user's request. */
+interface Label {
+  readonly at: Place;
+  readonly text: string;
+  readonly isName?: boolean;
+}
+
+/** Paints a label and adds its bounds to `taken`. Skips a message name that would overlap anything. */
+const paintLabel = (
+  ctx: PaintContext,
+  layout: MapLayout,
+  { at, text: label, isName }: Label,
+  palette: Palette,
+  taken: Rect[],
+): void => {
+  const size = plateType(layout, isName ? 0.78 : 0.84);
+  const width = textWidth(label, size) + 1.1 * layout.unit;
+  const height = size * (isName ? 1.45 : 1.75);
+  const { x, y } = labelCorner(layout, at, { width, height }, taken);
+  const solid = [...taken, ...layout.signs.map(({ rect }) => rect)];
+  const rect = { x, y, width, height };
+  const marks = [...Object.values(layout.nodes), ...layout.people.map(({ pin }) => pin)];
+  const isCovered = marks.some((mark) => holds(grown(rect, 0.25 * layout.unit), mark));
+  if (isName && (isCovered || solid.some((other) => overlaps(other, rect)))) return;
+  taken.push(rect);
+  const middle = y + height / 2;
+  ctx.beginPath();
+  ctx.roundRect(x, y, width, height, 4);
+  ctx.fillStyle = palette.page;
+  ctx.fill();
+  ctx.lineWidth = 1.2;
+  ctx.strokeStyle = palette.edge;
+  ctx.stroke();
+  ctx.font = `700 ${size}px ${palette.font}`;
+  ctx.textAlign = 'center';
+  ctx.textBaseline = 'middle';
+  ctx.fillStyle = isName ? palette.act : palette.ink;
+  ctx.fillText(label, x + width / 2, middle + size * 0.04);
+};
+
+/** For reduced motion: draws a hop as a static arrow along its cable. */
+const paintHop = (ctx: PaintContext, routes: Routes, dot: DotModel, palette: Palette): void => {
+  const cable = 'fibre' in dot.at ? routes.cables.get(dot.at.fibre) : undefined;
+  if (!cable) return;
+  const tip = dot.heading === 1 ? 920 : 80;
+  const points = portion(cable, Math.min(tip, 1000 - tip), Math.max(tip, 1000 - tip));
+  const head = pointOnCable(cable, tip);
+  const angle = dot.heading === 1 ? head.angle : head.angle + Math.PI;
+  ctx.beginPath();
+  points.forEach((p, i) => (i === 0 ? ctx.moveTo(p.x, p.y) : ctx.lineTo(p.x, p.y)));
+  ctx.lineWidth = 3;
+  ctx.strokeStyle = palette.act;
+  ctx.stroke();
+  ctx.save();
+  ctx.translate(head.x, head.y);
+  ctx.rotate(angle);
+  ctx.beginPath();
+  ctx.moveTo(8, 0);
+  ctx.lineTo(-6, -7);
+  ctx.lineTo(-6, 7);
+  ctx.closePath();
+  ctx.fillStyle = palette.act;
+  ctx.fill();
+  ctx.restore();
+};
+
+/** Paints one frame without clearing the canvas: more important messages on top, and crosses above all. */
+export const paintMessages = (
+  ctx: PaintContext,
+  layout: MapLayout,
+  routes: Routes,
+  frame: {
+    readonly dots: readonly DotModel[];
+    readonly deaths: readonly DroppedMessageCross[];
+    readonly named?: readonly DotModel[];
+    readonly taken?: readonly Rect[];
+  },
+  palette: Palette,
+  still: boolean,
+): void => {
+  const labels: Label[] = [];
+  paintFaint(ctx, routes, frame.dots, RADIUS.background * layout.unit, palette);
+  for (const weight of ['related', 'hero'] as const) {
+    for (const dot of frame.dots) {
+      if (dot.weight !== weight || dot.died) continue;
+      const at = messagePosition(routes, dot);
+      if (at === null) continue;
+      if (still) paintHop(ctx, routes, dot, palette);
+      paintShape(ctx, at, dot.shape, RADIUS[weight] * layout.unit, palette);
+      if (dot.label !== null) labels.push({ at, text: dot.label });
+    }
+  }
+  for (const death of frame.deaths) {
+    const at = messagePosition(routes, death.dot);
+    if (at !== null) paintDeath(ctx, layout.unit, at, death, palette);
+  }
+  // A small map in presenter view has no room for moving labels; the clients' rows show that text instead.
+  if (layout.room && layout.kind === 'phone') return;
+  for (const dot of frame.named ?? []) {
+    const at = messagePosition(routes, dot);
+    if (at && dot.name) labels.push({ at, text: dot.name, isName: true });
+  }
+  const taken = [...(frame.taken ?? [])];
+  for (const label of labels) paintLabel(ctx, layout, label, palette, taken);
+};

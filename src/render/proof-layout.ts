@@ -1,0 +1,224 @@
+/**
+ * Lays out a proof's operations as clients over time. Each start or end time gets one column, so overlaps are
+ * visible whatever the durations. The two contradictory orders are drawn as arrows in the right and left gutters,
+ * forming a cycle.
+ */
+import { textWidth } from './text-width.ts';
+
+export interface ProofBar {
+  /** Index of the client's row. */
+  readonly row: number;
+  readonly text: string;
+  /** An annotation shown after `text`. */
+  readonly note: string;
+  /** Start and end time, in any unit. `end` is Infinity if the outcome is unknown. */
+  readonly call: number;
+  readonly end: number;
+}
+
+export interface ProofArrow {
+  /** Indices into the bars: `from` must come before `to`. */
+  readonly from: number;
+  readonly to: number;
+  readonly half: 'after' | 'before';
+}
+
+export interface ProofShape {
+  readonly rows: readonly string[];
+  readonly bars: readonly ProofBar[];
+  readonly arrows: readonly ProofArrow[];
+  /** An optional labelled instant (`since`) and interval (`band`), drawn besides the operations. */
+  readonly since: { readonly at: number; readonly text: string } | null;
+  readonly band: { readonly from: number; readonly to: number; readonly text: string } | null;
+}
+
+export interface PlacedBar {
+  readonly x1: number;
+  readonly x2: number;
+  /** The y of the bar's centre. */
+  readonly y: number;
+  readonly lines: readonly string[];
+  readonly textX: number;
+  /** Baseline of each text line. The note follows the last line. */
+  readonly textY: readonly number[];
+}
+
+export interface PlacedArrow {
+  readonly half: ProofArrow['half'];
+  readonly path: string;
+  /** `head` is the arrow's tip; `tag` is the position of its number. */
+  readonly head: { readonly x: number; readonly y: number };
+  readonly tag: { readonly x: number; readonly y: number };
+}
+
+export interface ProofLayout {
+  readonly width: number;
+  readonly height: number;
+  /** The rows' background strips span `left` to `right`. */
+  readonly left: number;
+  readonly right: number;
+  readonly rows: readonly {
+    readonly y: number;
+    readonly height: number;
+    readonly titleY: number;
+  }[];
+  readonly bars: readonly PlacedBar[];
+  readonly arrows: readonly PlacedArrow[];
+  readonly since: { readonly x: number; readonly textX: number; readonly textY: number } | null;
+  readonly band: { readonly x1: number; readonly x2: number; readonly textX: number } | null;
+  /** The y where the rows begin, below the labels of `band` and `since`. */
+  readonly top: number;
+}
+
+/** Heights and gaps, in em. */
+const LINE = 1.35;
+const BAR = 0.7;
+const PAD = 0.55;
+const GUTTER = 1.9;
+/** Spacing between parallel arrows, in em. */
+const TRACK_GAP = 1.6;
+
+/** `size` is the font size in pixels. */
+export function layOutProof(shape: ProofShape, width: number, size: number): ProofLayout {
+  const tracks = { after: tracksOf(shape, 'after'), before: tracksOf(shape, 'before') };
+  const gutter = (half: ProofArrow['half']): number =>
+    (GUTTER + TRACK_GAP * Math.max(0, ...tracks[half].values())) * size;
+  const left = gutter('before');
+  const right = width - gutter('after');
+  const pad = PAD * size;
+  const xOf = columnsOf(shape, left + 2 * pad, right - 2 * pad);
+  const notes = (shape.band ? 1 : 0) + (shape.since ? 1 : 0);
+  const top = notes * LINE * size + (notes > 0 ? pad : 0);
+  const bars: PlacedBar[] = [];
+  let y = top;
+  const rows = shape.rows.map((_, row) => {
+    const begin = y;
+    y += pad + LINE * size;
+    shape.bars.forEach((bar, i) => {
+      if (bar.row !== row) return;
+      const [x1, x2] = [xOf(bar.call), Math.max(xOf(bar.call) + BAR * size, xOf(bar.end))];
+      const room = right - left - 2 * pad;
+      const note = bar.note === '' ? 0 : textWidth(`\u2003${bar.note}`, size);
+      const lines = wrapped(bar.text, room, size, note);
+      const wide = lines.map((line) => textWidth(line, size, 400));
+      const widest = Math.max(...wide.slice(0, -1), wide.at(-1)! + note);
+      const textX = Math.max(left + pad, Math.min(x1, right - pad - widest));
+      const textY = lines.map((_, line) => y + size + line * LINE * size);
+      y += lines.length * LINE * size + (BAR * size) / 2;
+      bars[i] = { x1, x2, y: y + pad / 2, lines, textX, textY };
+      y += (BAR * size) / 2 + pad + pad / 2;
+    });
+    const strip = { y: begin, height: y - begin, titleY: begin + pad + size };
+    y += pad;
+    return strip;
+  });
+  const arrows = shape.arrows.map((arrow) => {
+    const track = tracks[arrow.half].get(arrow)!;
+    const edge = arrow.half === 'after' ? right : left;
+    const away = (GUTTER / 2 + TRACK_GAP * track) * size * (arrow.half === 'after' ? 1 : -1);
+    return placedArrow(arrow, bars, edge + away, size);
+  });
+  const place = (text: string, x: number): number =>
+    Math.max(left, Math.min(x, right - textWidth(text, size, 400)));
+  const { since, band } = shape;
+  return {
+    width,
+    height: y - pad,
+    left,
+    right,
+    rows,
+    bars,
+    arrows,
+    top,
+    since: since && {
+      x: xOf(since.at),
+      textX: place(since.text, xOf(since.at)),
+      textY: top - pad - 0.35 * size,
+    },
+    band: band && {
+      x1: xOf(band.from),
+      x2: xOf(band.to),
+      textX: place(band.text, xOf(band.from) + pad),
+    },
+  };
+}
+
+/** Maps times to evenly spaced columns. Infinity maps to the right edge. */
+function columnsOf(
+  { bars, since, band }: ProofShape,
+  from: number,
+  to: number,
+): (position: number) => number {
+  const times = [
+    ...bars.flatMap(({ call, end }) => [call, end]),
+    ...(since ? [since.at] : []),
+    ...(band ? [band.from, band.to] : []),
+  ];
+  const moments = [...new Set(times.filter(Number.isFinite))].toSorted((a, b) => a - b);
+  // Add a last column so that unfinished operations visibly extend past all others.
+  const steps = moments.length - 1 + (times.includes(Infinity) ? 1 : 0);
+  return (position) => {
+    const column = position === Infinity ? steps : moments.indexOf(position);
+    return from + ((to - from) * column) / Math.max(1, steps);
+  };
+}
+
+/** Assigns overlapping arrows of one order to parallel tracks, with the shortest nearest the rows. */
+function tracksOf(
+  { arrows }: ProofShape,
+  half: ProofArrow['half'],
+): ReadonlyMap<ProofArrow, number> {
+  const span = ({ from, to }: ProofArrow): readonly [number, number] => [
+    Math.min(from, to),
+    Math.max(from, to),
+  ];
+  const tracks = new Map<ProofArrow, number>();
+  const own = arrows
+    .filter((arrow) => arrow.half === half)
+    .toSorted((a, b) => span(a)[1] - span(a)[0] - (span(b)[1] - span(b)[0]));
+  for (const arrow of own) {
+    const [top, bottom] = span(arrow);
+    const beside = [...tracks].filter(([other]) => span(other)[0] < bottom && span(other)[1] > top);
+    tracks.set(arrow, Math.max(-1, ...beside.map(([, track]) => track)) + 1);
+  }
+  return tracks;
+}
+
+/** Routes an arrow out of one bar, along the gutter and into the other bar, with rounded corners. */
+function placedArrow(
+  { from, to, half }: ProofArrow,
+  bars: readonly PlacedBar[],
+  x: number,
+  size: number,
+): PlacedArrow {
+  const [a, b] = [bars[from]!, bars[to]!];
+  const side = half === 'after' ? 1 : -1;
+  const end = ({ x1, x2 }: PlacedBar): number => (side > 0 ? x2 : x1) + side * 0.35 * size;
+  // Offset outgoing and incoming arrows so that they do not overlap.
+  const apart = 0.16 * size;
+  const [y1, y2] = [a.y + apart, b.y - apart];
+  const down = Math.sign(y2 - y1);
+  const bend = Math.min(0.6 * size, Math.abs(y2 - y1) / 2);
+  const head = { x: end(b) + side * 0.2 * size, y: y2 };
+  const path = [
+    `M${end(a)} ${y1}`,
+    `H${x - side * bend}`,
+    `Q${x} ${y1} ${x} ${y1 + down * bend}`,
+    `V${y2 - down * bend}`,
+    `Q${x} ${y2} ${x - side * bend} ${y2}`,
+    `H${head.x + side * 0.5 * size}`,
+  ].join('');
+  return { half, path, head, tag: { x, y: (y1 + y2) / 2 } };
+}
+
+/** Wraps text to `room` pixels, leaving `behind` pixels free on the last line. Words are never split. */
+function wrapped(text: string, room: number, size: number, behind: number): string[] {
+  const lines: string[] = [];
+  for (const word of text.split(' ')) {
+    const longer = lines.length === 0 ? word : `${lines.at(-1)} ${word}`;
+    if (lines.length > 0 && textWidth(longer, size, 400) <= room) lines[lines.length - 1] = longer;
+    else lines.push(word);
+  }
+  if (textWidth(lines.at(-1)!, size, 400) + behind > room) lines.push('');
+  return lines;
+}

@@ -1,0 +1,250 @@
+/**
+ * Geometry of the space-time diagram: time runs right, each replica and client has a row, and messages are slanted
+ * lines. Idle time is collapsed, so the scale is linear only where events occur.
+ */
+
+/** A time interval in microseconds. `width` is its drawn length, also in microseconds: shorter if collapsed. */
+export interface AxisStretch {
+  readonly from: number;
+  readonly to: number;
+  readonly width: number;
+}
+
+export interface TimeScale {
+  readonly left: number;
+  readonly right: number;
+  readonly x: (time: number) => number;
+  /** Maps an x position to a time. */
+  readonly time: (x: number) => number;
+  readonly ticks: readonly { readonly x: number; readonly time: number }[];
+  /** Interval between ticks, in microseconds. */
+  readonly step: number;
+  /** The x range and real duration of each collapsed idle period. */
+  readonly folds: readonly { readonly x1: number; readonly x2: number; readonly lasts: number }[];
+}
+
+/** Candidate tick intervals in microseconds: 1, 2 or 5 times a power of ten. */
+const STEPS = [1, 2, 5].flatMap((step) => [1e3, 1e4, 1e5, 1e6, 1e7].map((unit) => step * unit));
+const ASCENDING = STEPS.toSorted((a, b) => a - b);
+
+/** Builds the time axis. `span` is the drawn time that fills the width; `label` is a tick label's width. */
+export function timeScale(
+  stretches: readonly AxisStretch[],
+  span: number,
+  { left, right, label }: { left: number; right: number; label: number },
+): TimeScale {
+  const perMicro = (right - left) / span;
+  let edge = right;
+  // Lay out backwards from the latest time, which is at the right edge.
+  const placed = stretches
+    .toReversed()
+    .map(({ from, to, width }) => {
+      const [x1, x2] = [edge - width * perMicro, edge];
+      edge = x1;
+      return { from, to, x1, x2, folded: width < to - from };
+    })
+    .toReversed();
+  const first = placed[0];
+  const last = placed.at(-1);
+  const x = (time: number): number => {
+    if (!first || !last) return right;
+    if (time < first.from) return first.x1 - (first.from - time) * perMicro;
+    const on = placed.find(({ to }) => time <= to);
+    if (!on) return last.x2 + (time - last.to) * perMicro;
+    return on.x1 + ((time - on.from) * (on.x2 - on.x1)) / (on.to - on.from);
+  };
+  const time = (at: number): number => {
+    if (!first || !last) return 0;
+    const on = placed.find(({ x2 }) => at <= x2) ?? last;
+    const share = Math.min(1, Math.max(0, (at - on.x1) / (on.x2 - on.x1)));
+    return Math.round(on.from + share * (on.to - on.from));
+  };
+  const step = ASCENDING.find((each) => each * perMicro >= label) ?? ASCENDING.at(-1)!;
+  const ticks: { x: number; time: number }[] = [];
+  const mark = (at: number): void => {
+    const place = x(at);
+    const before = ticks.at(-1)?.x ?? left - label / 2;
+    if (place - before >= label && place <= right - label / 2) ticks.push({ x: place, time: at });
+  };
+  for (const { from, to, folded } of placed) {
+    if (folded) continue;
+    const marked = ticks.length;
+    for (let at = Math.ceil(from / step) * step; at <= to; at += step) mark(at);
+    // If no round tick fits in this interval, label its start instead.
+    if (ticks.length === marked) mark(from);
+  }
+  const folds = placed.flatMap(({ from, to, x1, x2, folded }) =>
+    folded ? [{ x1, x2, lasts: to - from }] : [],
+  );
+  return { left, right, x, time, ticks, step, folds };
+}
+
+/** Idle periods shorter than this (in microseconds) get no label. */
+const MIN_LABELLED_IDLE: number = 1_000_000;
+
+/** Positions the labels of long idle periods inside the diagram, skipping any that would overlap. */
+export function silencesOf(
+  { folds, left, right }: Pick<TimeScale, 'folds' | 'left' | 'right'>,
+  wideOf: (lasts: number) => number,
+  gap: number,
+): readonly { readonly x: number; readonly lasts: number }[] {
+  const labels: { x: number; lasts: number }[] = [];
+  let free = left;
+  for (const { x1, x2, lasts } of folds) {
+    if (lasts < MIN_LABELLED_IDLE) continue;
+    const wide = wideOf(lasts);
+    const x = Math.min(right - wide, Math.max(left, (x1 + x2 - wide) / 2));
+    if (x < free) continue;
+    labels.push({ x, lasts });
+    free = x + wide + gap;
+  }
+  return labels;
+}
+
+export interface DiagramRow {
+  readonly y: number;
+  readonly kind: 'person' | 'copy';
+}
+
+/** Row heights, in em. */
+const HEAD = 1.4;
+const PERSON = 3;
+const REPLICA = 2.5;
+const REPLICA_MAX = 5;
+const FOOT = 1.8;
+
+export interface DiagramRows {
+  readonly rows: readonly DiagramRow[];
+  readonly height: number;
+  /** The y of the time axis. */
+  readonly axis: number;
+}
+
+/**
+ * Lays out the rows. Client rows leave room for labels. Replica rows spread as far as `height` allows, to keep
+ * message angles readable. `strips` is the number of fault strips on top.
+ */
+export function layoutDiagramRows(
+  kinds: readonly DiagramRow['kind'][],
+  letter: number,
+  height: number,
+  strips: number,
+): DiagramRows {
+  const people = kinds.filter((kind) => kind === 'person').length;
+  const replicas = kinds.length - people;
+  const fixed = (HEAD + strips * HEAD + people * PERSON + FOOT) * letter;
+  const each = (height - fixed) / Math.max(1, replicas);
+  const replicaHeight = Math.min(REPLICA_MAX * letter, Math.max(REPLICA * letter, each));
+  let y = (HEAD / 2 + strips * HEAD) * letter;
+  const rows = kinds.map((kind): DiagramRow => {
+    const high = kind === 'person' ? PERSON * letter : replicaHeight;
+    // A client's line sits low in its row, below its labels.
+    const at = y + (kind === 'person' ? 0.68 : 0.5) * high;
+    y += high;
+    return { y: at, kind };
+  });
+  const axis = y + (HEAD / 2) * letter;
+  return { rows, height: axis + FOOT * letter, axis };
+}
+
+/** A message's line between two rows, drawn as far as the message got. */
+export interface Slant {
+  readonly x1: number;
+  readonly y1: number;
+  readonly x2: number;
+  readonly y2: number;
+  readonly end: 'arrives' | 'dies' | 'flies' | 'waits';
+}
+
+/** A message's timing and outcome. Times are in microseconds; Infinity means not yet. */
+export interface MessagePath {
+  readonly sentAt: number;
+  readonly dueAt: number;
+  readonly endedAt: number;
+  readonly fate: 'flying' | 'waiting' | 'delivered' | 'died';
+  /** True if the message was dropped at the receiver rather than in transit. */
+  readonly refused: boolean;
+}
+
+/** Range of the path, as fractions, within which a message dropped in transit is drawn. */
+const [DEAD_FIRST, DEAD_LAST] = [0.2, 0.8];
+/** A message dropped at the receiver ends this many pixels short of the receiver's row. */
+export const BEFORE_LINE = 9;
+
+/**
+ * Computes a message's line from row `y1` to row `y2`. `cutY` is the y of the partition that dropped it, or null;
+ * `until` is the diagram's latest time.
+ */
+export function slantOf(
+  message: MessagePath,
+  scale: TimeScale,
+  [y1, y2, cutY]: readonly [from: number, to: number, cutY: number | null],
+  until: number,
+): Slant {
+  const { sentAt, dueAt, endedAt, fate, refused } = message;
+  const [x1, down] = [scale.x(sentAt), Math.sign(y2 - y1)];
+  const share = Math.min(1, (Math.min(endedAt, until) - sentAt) / Math.max(1, dueAt - sentAt));
+  if (fate === 'died') {
+    const x2 = scale.x(endedAt);
+    const along = Math.min(DEAD_LAST, Math.max(DEAD_FIRST, share));
+    const y = refused ? y2 - down * BEFORE_LINE : (cutY ?? y1 + (y2 - y1) * along);
+    return { x1, y1, x2, y2: y, end: 'dies' };
+  }
+  if (fate === 'flying' && share < 1) {
+    return { x1, y1, x2: scale.x(until), y2: y1 + (y2 - y1) * share, end: 'flies' };
+  }
+  // A message queued at a busy replica is drawn to its arrival time, although it is processed later.
+  const x2 = scale.x(Math.min(Math.max(dueAt, sentAt), endedAt, until));
+  return { x1, y1, x2, y2, end: fate === 'delivered' ? 'arrives' : 'waits' };
+}
+
+/** Half the size of the cross on a dropped message, and the arrowhead's dimensions, in pixels. */
+const CROSS = 4.5;
+const HEAD_LONG = 8;
+const HEAD_WIDE = 3.6;
+
+/** Returns SVG path data for a message. The arrowhead is separate because it is filled. */
+export function slantPath({ x1, y1, x2, y2, end }: Slant): { line: string; head: string } {
+  const line = `M${r(x1)} ${r(y1)}L${r(x2)} ${r(y2)}`;
+  if (end === 'dies') {
+    const cross = `M${r(x2 - CROSS)} ${r(y2 - CROSS)}l${2 * CROSS} ${2 * CROSS}m0 ${-2 * CROSS}l${-2 * CROSS} ${2 * CROSS}`;
+    return { line: line + cross, head: '' };
+  }
+  if (end === 'flies') return { line, head: '' };
+  const length = Math.hypot(x2 - x1, y2 - y1) || 1;
+  const [dx, dy] = [(x2 - x1) / length, (y2 - y1) / length];
+  const [bx, by] = [x2 - dx * HEAD_LONG, y2 - dy * HEAD_LONG];
+  const [wx, wy] = [-dy * HEAD_WIDE, dx * HEAD_WIDE];
+  const head = `M${r(x2)} ${r(y2)}L${r(bx + wx)} ${r(by + wy)}L${r(bx - wx)} ${r(by - wy)}Z`;
+  return { line, head };
+}
+
+const r = (value: number): number => Math.round(value * 10) / 10;
+
+/** Returns the x at which a message's line crosses `y`, or null if it does not. */
+export function crossingOf({ x1, y1, x2, y2 }: Slant, y: number): number | null {
+  if (y < Math.min(y1, y2) || y > Math.max(y1, y2) || y1 === y2) return null;
+  return x1 + ((x2 - x1) * (y - y1)) / (y2 - y1);
+}
+
+/** Distance from a point to a message's line. */
+export function distanceTo({ x1, y1, x2, y2 }: Slant, x: number, y: number): number {
+  const [dx, dy] = [x2 - x1, y2 - y1];
+  const along = ((x - x1) * dx + (y - y1) * dy) / (dx * dx + dy * dy || 1);
+  const share = Math.min(1, Math.max(0, along));
+  return Math.hypot(x - x1 - share * dx, y - y1 - share * dy);
+}
+
+/** Returns an x in `from`..`to` where a label covers none of `taken`, else `from`. Null if the range is empty. */
+export function freePlace(
+  from: number,
+  to: number,
+  wide: number,
+  taken: readonly number[],
+): number | null {
+  if (to < from) return null;
+  for (let x = from; x <= to; x += wide / 2) {
+    if (taken.every((at) => at < x - 2 * CROSS || at > x + wide + 2 * CROSS)) return x;
+  }
+  return from;
+}

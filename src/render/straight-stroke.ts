@@ -1,0 +1,87 @@
+/** A straight stroke that makes a named partition, used by the drawing hint and the cut button. */
+import { pointOnCable } from './cable-curve.ts';
+import type { CableCurve } from './cable-curve.ts';
+import { distance, lerpPoint, nearestOnSegment } from './geometry.ts';
+import type { Point } from './geometry.ts';
+import { strokeCuts } from './stroke.ts';
+import type { CableCutMark } from './stroke.ts';
+
+export interface StraightStroke {
+  readonly from: Point;
+  readonly to: Point;
+  readonly marks: readonly CableCutMark[];
+}
+
+/** Crossing positions tried on each cable, in per mille. */
+const CANDIDATES = [500, 420, 580, 340, 660, 260, 740, 180, 820];
+
+type Line = readonly [Point, Point];
+
+const through = (one: Point, other: Point, overshoot: number): Line => {
+  const length = distance(one, other);
+  const beyond = length === 0 ? 0 : overshoot / length;
+  return [lerpPoint(one, other, -beyond), lerpPoint(one, other, 1 + beyond)];
+};
+
+const across = (cable: CableCurve, where: number, reach: number): Line => {
+  const { x, y, angle } = pointOnCable(cable, where);
+  const dx = Math.sin(angle) * reach;
+  const dy = -Math.cos(angle) * reach;
+  return [
+    { x: x + dx, y: y + dy },
+    { x: x - dx, y: y - dy },
+  ];
+};
+
+const candidateLines = (wanted: readonly CableCurve[], overshoot: number): Line[] => {
+  const only = wanted[0];
+  if (wanted.length === 1 && only) {
+    return CANDIDATES.map((where) => across(only, where, overshoot));
+  }
+  return wanted.flatMap((first, i) =>
+    wanted
+      .slice(i + 1)
+      .flatMap((second) =>
+        CANDIDATES.flatMap((one) =>
+          CANDIDATES.map((other) =>
+            through(pointOnCable(first, one), pointOnCable(second, other), overshoot),
+          ),
+        ),
+      ),
+  );
+};
+
+/** Scores a line by its distance from all nodes and by its cuts' distance from the cables' ends. */
+const clearance = (line: Line, marks: readonly CableCutMark[], nodes: readonly Point[]): number =>
+  Math.min(
+    ...nodes.map((node) => nearestOnSegment(node, line[0], line[1]).distance),
+    ...marks.map(({ where }) => Math.min(where, 1000 - where) / 4),
+  );
+
+/**
+ * Returns a straight line that cuts exactly `fibres` (with touch snapping) and best avoids nodes, or null. It
+ * extends `overshoot` pixels past the outermost cables.
+ */
+export const straightStroke = (
+  cables: readonly CableCurve[],
+  nodes: readonly Point[],
+  fibres: readonly string[],
+  overshoot: number,
+): StraightStroke | null => {
+  const wanted = cables.filter(({ fibre }) => fibres.includes(fibre));
+  let best: StraightStroke | null = null;
+  let bestClearance = -1;
+  for (const line of candidateLines(wanted, overshoot)) {
+    const marks = strokeCuts(line, cables, nodes, 'finger');
+    const exact =
+      marks.length === wanted.length && marks.every(({ fibre }) => fibres.includes(fibre));
+    const clear = exact ? clearance(line, marks, nodes) : -1;
+    if (clear > bestClearance) {
+      bestClearance = clear;
+      // Draw from left to right, as a right-handed user would.
+      const [from, to] = line[0].x <= line[1].x ? line : [line[1], line[0]];
+      best = { from, to, marks };
+    }
+  }
+  return best;
+};

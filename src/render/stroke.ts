@@ -1,0 +1,133 @@
+/**
+ * Decides which cables a drawn line cuts. Only an odd number of crossings cuts, so drawing back over a cable
+ * undoes the cut. A loop cuts the cables that join its inside to its outside.
+ */
+import type { CableCurve } from './cable-curve.ts';
+import { nearestPlace, perMilleAt } from './cable-curve.ts';
+import { distance, insidePolygon, lerpPoint, segmentCrossing } from './geometry.ts';
+import type { Point } from './geometry.ts';
+
+export interface CableCutMark {
+  readonly fibre: string;
+  /** Position of the cut in per mille from end a, as an integer. */
+  readonly where: number;
+}
+
+/** Pixel distances within which a line's end snaps to a cable (SNAP) or closes a loop (CLOSING). */
+export const SNAP = { mouse: 12, finger: 22 } as const;
+const CLOSING = { mouse: 18, finger: 30 } as const;
+/** Minimum distance of a cut from a node, in per mille, so that both severed ends are visible. */
+const END_AIR = 70;
+
+export type PointerKind = keyof typeof SNAP;
+
+const inner = (where: number): number =>
+  Math.round(Math.min(1000 - END_AIR, Math.max(END_AIR, where)));
+
+/** Returns the per mille positions where a polyline crosses a cable, in drawing order. */
+export const crossings = (line: readonly Point[], cable: CableCurve): number[] => {
+  const found: number[] = [];
+  for (let i = 0; i + 1 < line.length; i += 1) {
+    const p = line[i];
+    const q = line[i + 1];
+    if (p === undefined || q === undefined) continue;
+    const along: { where: number; far: number }[] = [];
+    for (let j = 0; j + 1 < cable.points.length; j += 1) {
+      const a = cable.points[j];
+      const b = cable.points[j + 1];
+      if (a === undefined || b === undefined) continue;
+      const fraction = segmentCrossing(p, q, a, b);
+      if (fraction === null) continue;
+      const at = lerpPoint(a, b, fraction);
+      along.push({ where: perMilleAt(cable, j, fraction), far: distance(p, at) });
+    }
+    along.sort((one, other) => one.far - other.far);
+    found.push(...along.map(({ where }) => where));
+  }
+  return found;
+};
+
+const selfCrossingLoop = (line: readonly Point[]): Point[] | null => {
+  for (let j = 2; j + 1 < line.length; j += 1) {
+    const p = line[j];
+    const q = line[j + 1];
+    if (p === undefined || q === undefined) continue;
+    for (let i = 0; i < j - 1; i += 1) {
+      const a = line[i];
+      const b = line[i + 1];
+      if (a === undefined || b === undefined) continue;
+      const fraction = segmentCrossing(p, q, a, b);
+      if (fraction !== null) return [lerpPoint(a, b, fraction), ...line.slice(i + 1, j + 1)];
+    }
+  }
+  return null;
+};
+
+/** Returns the loop formed by a line whose ends meet or that crosses itself, if it encloses a node. Otherwise null. */
+export const enclosingLoop = (
+  line: readonly Point[],
+  nodes: readonly Point[],
+  pointer: PointerKind,
+): readonly Point[] | null => {
+  const first = line[0];
+  const last = line.at(-1);
+  if (first === undefined || last === undefined) return null;
+  const loop =
+    distance(first, last) <= CLOSING[pointer] && line.length > 3 ? line : selfCrossingLoop(line);
+  return loop !== null && nodes.some((node) => insidePolygon(node, loop)) ? loop : null;
+};
+
+const snapped = (
+  line: readonly Point[],
+  cable: CableCurve,
+  pointer: PointerKind,
+): number | null => {
+  const ends = [line[0], line.at(-1)].filter((p): p is Point => p !== undefined);
+  for (const end of ends) {
+    const near = nearestPlace(cable, end);
+    const clearOfNodes = near.where > END_AIR && near.where < 1000 - END_AIR;
+    if (clearOfNodes && near.distance <= SNAP[pointer]) return near.where;
+  }
+  return null;
+};
+
+/**
+ * Returns the cables that a line cuts and where, in the order of `whole` (the uncut cables). A cable that is never
+ * crossed is still cut if an end of the line is within snap distance.
+ */
+export const strokeCuts = (
+  line: readonly Point[],
+  whole: readonly CableCurve[],
+  nodes: readonly Point[],
+  pointer: PointerKind,
+): CableCutMark[] => {
+  const loop = enclosingLoop(line, nodes, pointer);
+  const drawn = loop === null ? line : [...loop, ...loop.slice(0, 1)];
+  return whole.flatMap((cable) => {
+    const places = crossings(drawn, cable);
+    const crossed = places.length % 2 === 1 ? places.at(-1) : undefined;
+    const untouched = places.length === 0 && loop === null;
+    const where = crossed ?? (untouched ? snapped(drawn, cable, pointer) : null);
+    return where === null ? [] : [{ fibre: cable.fibre, where: inner(where) }];
+  });
+};
+
+/**
+ * When a line cuts off a whole city, removes the cuts on the short links to that city's racks. `cables` are the
+ * uncut cables.
+ */
+export const sparingRacks = (
+  marks: readonly CableCutMark[],
+  cables: readonly CableCurve[],
+  racks: readonly string[],
+): CableCutMark[] => {
+  const isLink = ({ a, b }: CableCurve): boolean => racks.includes(a) !== racks.includes(b);
+  const isMarked = ({ fibre }: CableCurve): boolean => marks.some((mark) => mark.fibre === fibre);
+  const spared = cables.filter(isLink).filter((link) => {
+    const city = racks.includes(link.a) ? link.b : link.a;
+    const own = cables.filter(({ a, b }) => a === city || b === city);
+    const trunks = own.filter((cable) => !isLink(cable));
+    return own.length - trunks.length > 1 && trunks.length > 0 && trunks.every(isMarked);
+  });
+  return marks.filter((mark) => !spared.some(({ fibre }) => fibre === mark.fibre));
+};

@@ -1,0 +1,61 @@
+/** Places tags: small labels attached to a sign on the map, such as the leader's name or a queue length. */
+import { clashesOf } from './clear-signs.ts';
+import type { Surroundings } from './clear-signs.ts';
+import type { Rect } from './geometry.ts';
+import type { SignBox, ViewportSize } from './layout.ts';
+
+const AIR = 3;
+/** So many of a tag's places touch its sign. */
+const TOUCHING = 12;
+
+/** Returns the best position for a tag beside `sign`. `isFree` is true if it covers nothing but cables. */
+export function tagSpot(
+  sign: Rect,
+  { width, height }: ViewportSize,
+  around: Surroundings,
+  taken: readonly Rect[],
+  /** How far sideways it may stand off, past a node, if no place at the sign is free. */
+  reach = 0,
+): { readonly rect: Rect; readonly isFree: boolean } {
+  const [right, bottom] = [sign.x + sign.width, sign.y + sign.height];
+  const inside = (x: number): number => Math.max(1, Math.min(around.width - width - 1, x));
+  const corners = [
+    ...[sign.y - height - AIR, bottom + AIR].flatMap((y) =>
+      [sign.x, right - width, sign.x - width / 2, right - width / 2].map((x) => ({
+        x: inside(x),
+        y,
+      })),
+    ),
+    ...[sign.y, bottom - height].flatMap((y) =>
+      [right + AIR, sign.x - width - AIR].map((x) => ({ x, y })),
+    ),
+    ...(reach > 0 ? [bottom - height, sign.y] : []).flatMap((y) =>
+      [right + reach, sign.x - width - reach].map((x) => ({ x, y })),
+    ),
+  ];
+  const clashes = clashesOf(around);
+  const spots = corners.map((corner, order) => {
+    const rect = { ...corner, width, height };
+    const { hidden, crossed } = clashes(rect, taken);
+    return {
+      rect,
+      isFree: hidden === 0,
+      cost: 1000 * hidden + (order < TOUCHING ? 0 : 500) + 10 * crossed + order,
+    };
+  });
+  return spots.reduce((best, spot) => (spot.cost < best.cost ? spot : best));
+}
+
+/** Reserves a leader tag position for every sign, falling back to the bare flag if the named tag does not fit. */
+export function withFlags(
+  signs: readonly Omit<SignBox, 'flag'>[],
+  around: Surroundings,
+  sizes: { readonly named: ViewportSize; readonly bare: ViewportSize },
+): SignBox[] {
+  const boards = signs.map(({ rect }) => rect);
+  return signs.map((sign) => {
+    const named = tagSpot(sign.rect, sizes.named, around, boards);
+    const { rect } = named.isFree ? named : tagSpot(sign.rect, sizes.bare, around, boards);
+    return { ...sign, flag: rect };
+  });
+}

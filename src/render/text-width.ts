@@ -1,0 +1,57 @@
+/**
+ * Estimates label widths without a DOM, so that the prerendered and live pages lay out identically. Based on Noto
+ * Sans Bold; `fitTo` corrects for a wider device font.
+ */
+
+/** Glyph widths for U+0020 to U+007E, in hundredths of an em. */
+const LATIN_BOLD = [
+  26, 29, 47, 65, 57, 90, 75, 27, 34, 34, 54, 57, 28, 32, 28, 41, 57, 57, 57, 57, 57, 57, 57, 57,
+  57, 57, 28, 28, 57, 57, 57, 48, 90, 69, 67, 64, 74, 56, 55, 72, 76, 39, 33, 66, 56, 94, 81, 80,
+  63, 80, 66, 55, 58, 76, 65, 97, 67, 62, 58, 33, 41, 33, 57, 41, 36, 60, 63, 51, 63, 59, 39, 63,
+  66, 30, 30, 62, 30, 98, 66, 62, 63, 63, 45, 50, 43, 66, 57, 86, 58, 57, 49, 39, 55, 39, 57,
+];
+const REGULAR_TO_BOLD = 0.98;
+const DEVANAGARI_LETTER = 65;
+const DEVANAGARI_SPACING_SIGN = 28;
+
+const hundredths = (character: string): number => {
+  const code = character.codePointAt(0) ?? 0;
+  const latin = LATIN_BOLD[code - 0x20];
+  if (latin !== undefined) return latin;
+  if (character === '\u00b7') return 28;
+  if (code < 0x900 || code > 0x97f) return 60;
+  // Devanagari vowel signs beside a letter add width; those above or below it do not.
+  if (/[\u093e\u0940\u0949\u094b\u094c\u093f\u0903]/u.test(character)) {
+    return DEVANAGARI_SPACING_SIGN;
+  }
+  return /\p{M}/u.test(character) ? 0 : DEVANAGARI_LETTER;
+};
+
+/** Ratio of the page font's widths to the table's, at least 1. Global, since a page has one font. */
+let wider = 1;
+
+const tableWidth = (text: string, size: number): number => {
+  let sum = 0;
+  for (const character of text) sum += hundredths(character);
+  return (sum / 100) * size;
+};
+
+/** Returns a generous estimate of the width in pixels of `text` at font size `size`. */
+export const textWidth = (text: string, size: number, weight: 400 | 700 = 700): number =>
+  tableWidth(text, size) * wider * (weight === 700 ? 1 : REGULAR_TO_BOLD);
+
+/** Typical label texts for calibration. The sample with the largest ratio wins. */
+const SAMPLES = ['Nariman Point', '2 of 5 replicas', '\u20b9500', 'answers alone'];
+const SAMPLE_SIZE = 100;
+
+/**
+ * Calibrates the estimates to the page's font and returns the ratio, at least 1. `measured` returns the pixel
+ * width of a text in bold at 100 px.
+ */
+export const fitTo = (measured: (text: string) => number): number => {
+  wider = SAMPLES.reduce((most, text) => {
+    const ratio = measured(text) / tableWidth(text, SAMPLE_SIZE);
+    return Number.isFinite(ratio) ? Math.max(most, ratio) : most;
+  }, 1);
+  return wider;
+};

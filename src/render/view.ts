@@ -1,0 +1,53 @@
+/**
+ * The map's zoom and pan. Offsets are fractions of the viewport, so they survive a resize: point `p` of the whole
+ * map appears at `k * p + (x, y)`.
+ */
+import type { Point } from './geometry.ts';
+
+export interface MapViewTransform {
+  /** Zoom factor, from 1 to `CLOSEST`. */
+  readonly k: number;
+  readonly x: number;
+  readonly y: number;
+}
+
+export const WHOLE: MapViewTransform = { k: 1, x: 0, y: 0 };
+export const CLOSEST = 6;
+export const MIDDLE: Point = { x: 0.5, y: 0.5 };
+/** Zoom factors up to this snap to the whole map, which is drawn unscaled. */
+const ALMOST_WHOLE = 1.004;
+
+export const isWholeMap = (view: MapViewTransform): boolean => view.k === 1;
+
+/** Clamps a view so that it never shows anything beyond the map's frame. */
+const limited = ({ k, x, y }: MapViewTransform): MapViewTransform => {
+  if (!(k > ALMOST_WHOLE)) return WHOLE;
+  const within = (offset: number): number => Math.min(0, Math.max(1 - k, offset));
+  return { k, x: within(x), y: within(y) };
+};
+
+/**
+ * Zooms by `factor` and moves the point at `from` to `to` (viewport fractions), within the limits. Returns the
+ * same object if nothing changes.
+ */
+export const moved = (
+  view: MapViewTransform,
+  from: Point,
+  to: Point,
+  factor: number,
+): MapViewTransform => {
+  const k = Math.min(CLOSEST, Math.max(1, view.k * factor));
+  const next = limited({
+    k,
+    x: to.x - (k / view.k) * (from.x - view.x),
+    y: to.y - (k / view.k) * (from.y - view.y),
+  });
+  return next.k === view.k && next.x === view.x && next.y === view.y ? view : next;
+};
+
+export const zoomedView = (view: MapViewTransform, at: Point, factor: number): MapViewTransform =>
+  moved(view, at, at, factor);
+
+/** Pans by fractions of the viewport. */
+export const panned = (view: MapViewTransform, dx: number, dy: number): MapViewTransform =>
+  moved(view, { x: 0, y: 0 }, { x: dx, y: dy }, 1);

@@ -1,0 +1,133 @@
+/**
+ * Positions chips and the counter on a zoomed map. They follow their nodes while the view moves; when it stops,
+ * any that is off screen or covers something is placed again.
+ */
+import { centreOf, contains, distance, grown, holds, lerpPoint, overlaps } from './geometry.ts';
+import type { Point, Rect } from './geometry.ts';
+import type { MapLayout } from './layout.ts';
+import { middleOf } from './plates.ts';
+import type { PlacedChip, Plates } from './plates.ts';
+import { freeSpot, landOf, obstaclesOf, onCable } from './spots.ts';
+
+/** A lower cost for lying on land: a zoomed view may show little sea, and proximity matters more. */
+const ON_LAND = 120;
+
+/** Returns the node and cable points of these hosts, in the same order for every layout of a map. */
+const ownPoints = ({ nodes, cables }: MapLayout, hosts: readonly string[]): Point[] => [
+  ...hosts.flatMap((host) => nodes[host] ?? []),
+  ...cables
+    .filter(({ a, b }) => hosts.includes(a) && hosts.includes(b))
+    .flatMap(({ points }) => points),
+];
+
+/** Moves a rectangle from one layout to another, keeping its offset from its hosts' nearest point. */
+const carried = (rect: Rect, hosts: readonly string[], from: MapLayout, to: MapLayout): Rect => {
+  const centre = centreOf(rect);
+  const far = ownPoints(from, hosts).map((p) => distance(p, centre));
+  const nearest = far.indexOf(Math.min(...far));
+  const [was, is] = [from, to].map((layout) => ownPoints(layout, hosts)[nearest]);
+  return was && is ? { ...rect, x: rect.x + (is.x - was.x), y: rect.y + (is.y - was.y) } : rect;
+};
+
+/** Moves chips and the counter from one layout to another, each following its hosts. */
+export const carriedPlates = (
+  { chips, counter }: Plates,
+  host: string | undefined,
+  from: MapLayout,
+  to: MapLayout,
+): Plates => ({
+  chips: chips.map((placed) => ({
+    ...placed,
+    rect: carried(placed.rect, placed.chip.hosts, from, to),
+  })),
+  counter: counter && carried(counter, host === undefined ? [] : [host], from, to),
+});
+
+const viewportOf = ({ width, height }: MapLayout): Rect => ({ x: 0, y: 0, width, height });
+
+/** Returns a side's visible nodes or, if there are none, the visible points of its cables. */
+const seenOf = (layout: MapLayout, hosts: readonly string[]): Point[] => {
+  const seen = (p: Point): boolean => holds(viewportOf(layout), p);
+  const places = hosts.flatMap((host) => layout.nodes[host] ?? []).filter(seen);
+  return places.length > 0 ? places : ownPoints(layout, hosts).filter(seen);
+};
+
+/** Resamples cables for the zoom level, so that a label cannot slip between two sample points. */
+const closelySampled = (layout: MapLayout): MapLayout => ({
+  ...layout,
+  cables: layout.cables.map((cable) => ({
+    ...cable,
+    points: cable.points.flatMap((p, i) => {
+      const next = cable.points[i + 1];
+      if (!next) return [p];
+      const parts = Math.ceil(layout.scale);
+      return Array.from({ length: parts }, (_, part) => lerpPoint(p, next, part / parts));
+    }),
+  })),
+});
+
+type Settle = (rect: Rect, own: readonly Point[], foreign: readonly Point[]) => Rect | null;
+
+/** Returns a function that places labels in turn, leaving each where it is if it still fits. */
+const settler = (
+  shown: MapLayout,
+  leaders: readonly string[],
+  reserved: readonly Rect[],
+): Settle => {
+  const layout = closelySampled(shown);
+  const land = landOf(layout);
+  const inner = grown(viewportOf(layout), -layout.gap);
+  const taken: Rect[] = [...obstaclesOf(layout, leaders), ...reserved];
+  const fits = (rect: Rect): boolean =>
+    contains(inner, rect) &&
+    !taken.some((other) => overlaps(grown(other, layout.gap), rect)) &&
+    !onCable(layout, rect);
+  return (rect, own, foreign) => {
+    const spot = fits(rect)
+      ? rect
+      : freeSpot(layout, land, {
+          size: { width: rect.width, height: rect.height },
+          near: middleOf(own),
+          own,
+          foreign,
+          avoid: taken,
+          onLand: foreign.length > 0 ? ON_LAND : 0,
+          westward: 0,
+        });
+    if (spot) taken.push(spot);
+    return spot;
+  };
+};
+
+/**
+ * Repositions labels once the view stops moving, and drops the chips of off-screen sides. `reserved` holds areas
+ * covered by other elements.
+ */
+export const settledPlates = (
+  layout: MapLayout,
+  { chips, counter }: Plates,
+  host: string | undefined,
+  leaders: readonly string[],
+  reserved: readonly Rect[],
+): Plates => {
+  if (layout.scale === 1) return { chips, counter };
+  const settle = settler(layout, leaders, reserved);
+  const node = layout.nodes[host ?? ''];
+  const { unit } = layout;
+  const seen = node && holds(viewportOf(layout), node);
+  const beside = node && { x: node.x + unit, y: node.y + 1.75 * unit };
+  const settleChip = (placed: PlacedChip): PlacedChip[] => {
+    const { hosts } = placed.chip;
+    const own = seenOf(layout, hosts);
+    if (own.length === 0) return [];
+    const foreign = Object.entries(layout.nodes).flatMap(([other, p]) =>
+      hosts.includes(other) ? [] : [p],
+    );
+    const rect = settle(placed.rect, own, foreign);
+    return rect ? [{ ...placed, rect }] : [];
+  };
+  return {
+    counter: counter && seen && beside ? settle(counter, [beside], []) : counter,
+    chips: chips.flatMap(settleChip),
+  };
+};

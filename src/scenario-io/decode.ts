@@ -1,0 +1,58 @@
+/** Decodes file bytes to text, detecting UTF-8, UTF-16 and Windows-1252. */
+
+/** Never throws: binary input decodes to text that the parsers reject. */
+export function decoded(bytes: Uint8Array): string {
+  const wide = wideEncoding(bytes);
+  if (wide !== null) return new TextDecoder(wide).decode(bytes);
+  try {
+    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
+  } catch {
+    // Not valid UTF-8: fall back to Windows-1252, in which every byte is a character.
+    return withWindows(new TextDecoder('windows-1252').decode(bytes));
+  }
+}
+
+const withWindows = (text: string): string =>
+  text.replace(/[\u0080-\u009f]/g, (letter) => WINDOWS.charAt(letter.charCodeAt(0) - 0x80));
+
+/** Streaming version of `decoded`. Detects the encoding from the first chunk. */
+export class StreamingDecoder {
+  private decoder: InstanceType<typeof TextDecoder> | null = null;
+  private isWindows = false;
+
+  push(bytes: Uint8Array): string {
+    this.decoder ??= this.decoderFor(bytes);
+    return this.read(this.decoder.decode(bytes, { stream: true }));
+  }
+
+  end(): string {
+    return this.read(this.decoder?.decode() ?? '');
+  }
+
+  private decoderFor(bytes: Uint8Array): InstanceType<typeof TextDecoder> {
+    const wide = wideEncoding(bytes);
+    if (wide !== null) return new TextDecoder(wide);
+    try {
+      // The chunk may end in the middle of a character.
+      new TextDecoder('utf-8', { fatal: true }).decode(bytes, { stream: true });
+      return new TextDecoder('utf-8');
+    } catch {
+      this.isWindows = true;
+      return new TextDecoder('windows-1252');
+    }
+  }
+
+  private read(text: string): string {
+    return this.isWindows ? withWindows(text) : text;
+  }
+}
+
+/** Windows-1252 characters for 0x80 to 0x9F, which Node 20 decodes as control characters. */
+const WINDOWS = '€\u0081‚ƒ„…†‡ˆ‰Š‹Œ\u008dŽ\u008f\u0090‘’“”•–—˜™š›œ\u009džŸ';
+
+/** Detects UTF-16 by its BOM or, since JSON starts with an ASCII character, by a zero byte. */
+function wideEncoding([first, second]: Uint8Array): string | null {
+  if ((first === 0xff && second === 0xfe) || (first !== 0 && second === 0)) return 'utf-16le';
+  if ((first === 0xfe && second === 0xff) || (first === 0 && second !== 0)) return 'utf-16be';
+  return null;
+}

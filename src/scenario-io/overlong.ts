@@ -1,0 +1,63 @@
+/**
+ * Rejects oversized lists early, using JSON.parse. The full parse with lines and comments, and per-item
+ * validation, cost many times more.
+ */
+import { visit } from 'jsonc-parser';
+import { LIMITS } from '../engine/index.ts';
+import type { Problem } from '../engine/index.ts';
+
+/** The timeline's limit is the highest of any list. The lists in `NAMED` have lower limits. */
+const LONGEST = LIMITS.timeline;
+const NAMED = [
+  'sites',
+  'hosts',
+  'fibres',
+  'clients',
+  'keys',
+  'cuts',
+  'interventions',
+  'settings',
+] as const;
+
+function firstIn(value: unknown, path: readonly string[]): readonly string[] | null {
+  if (typeof value !== 'object' || value === null || path.length > LIMITS.depth) return null;
+  if (Array.isArray(value) && value.length > LONGEST) return path;
+  for (const [name, part] of Object.entries(value)) {
+    const found = typeof part === 'object' && firstIn(part, [...path, name]);
+    if (found) return found;
+  }
+  return null;
+}
+
+/** Returns the line on which the list starts, without parsing past it. */
+function lineOfList(text: string, path: string): number | null {
+  let line: number | null = null;
+  try {
+    visit(text, {
+      onArrayBegin: (_offset, _length, startLine, _column, pathOf) => {
+        if (pathOf().join('.') !== path) return;
+        line = startLine + 1;
+        throw new Error('found');
+      },
+    });
+  } catch {
+    // Throwing is the only way to stop a visit.
+  }
+  return line;
+}
+
+/** Returns null if no list is too long, or if the text is not strict JSON and needs the full parser. */
+export function overlongList(text: string): Problem | null {
+  let value: unknown;
+  try {
+    value = JSON.parse(text);
+  } catch {
+    return null;
+  }
+  const found = firstIn(value, []);
+  const line = found && lineOfList(text, found.join('.'));
+  if (!found || line === null) return null;
+  const name = NAMED.find((each) => each === found.at(-1));
+  const limit = name ? LIMITS[name] : LONGEST;
+  return { kind: 'too-large', path: found.join('.'), parameters: { limit, of: 'items', line } };
+}

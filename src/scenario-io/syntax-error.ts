@@ -1,0 +1,86 @@
+/** Maps a JSON parser error to the likely typing mistake behind it. */
+import { createScanner, printParseErrorCode } from 'jsonc-parser';
+import type { ParseError } from 'jsonc-parser';
+
+export interface JsonSyntaxError {
+  /** Message key in `flaws` of i18n/problems. */
+  readonly why: string;
+  /** A short excerpt of the offending text. */
+  readonly found: string;
+  /** Character offset of the error. */
+  readonly offset: number;
+}
+
+/** Number of characters inspected and quoted on each side of the error. */
+const AROUND = 20;
+
+/** Diagnoses by the text before and after the error position. The first match wins. */
+const PATTERNS: readonly (readonly [why: string, before: RegExp, behind: RegExp])[] = [
+  ['doubled-quotes', /""$/, /^\w/],
+  ['doubled-quotes', /"$/, /^"/],
+  ['inner-quotes', /"$/, /^[^\s,:}\]]/],
+  ['curly-quotes', /$/, /^[“”„‟«»‘’‚]/],
+  ['single-quotes', /$/, /^['`´]/],
+  ['bare-unit', /\d\s*$/, /^(?:us|µs|μs|ms|s|min|h)\b/],
+  ['number', /\d[, ]?$/, /^(?:_?\d|x[\da-f])/i],
+  ['number', /$/, /^[+.]+\d/],
+  ['bare-name', /$/, /^[\w-]+\s*:/],
+];
+
+const BY_CODE: Readonly<Record<string, string>> = {
+  InvalidNumberFormat: 'number',
+  UnexpectedEndOfNumber: 'number',
+  UnexpectedEndOfString: 'open-quotes',
+  InvalidEscapeCharacter: 'escape',
+  InvalidUnicode: 'escape',
+  InvalidSymbol: 'word',
+  ColonExpected: 'colon',
+  CommaExpected: 'comma',
+  EndOfFileExpected: 'more',
+};
+
+/** Returns null if the text has no syntax error. */
+export function firstSyntaxError(
+  text: string,
+  errors: readonly ParseError[],
+): JsonSyntaxError | null {
+  const codes = errors.map(({ error }) => printParseErrorCode(error));
+  // Tolerate literal tabs inside strings.
+  const first = codes.findIndex((code) => code !== 'InvalidCharacter');
+  if (first < 0) return null;
+  if (text.trim() === '') return { why: 'empty', found: '', offset: 0 };
+  const code = codes[first]!;
+  const { offset, length } = errors[first]!;
+  if (code === 'UnexpectedEndOfComment') return syntaxErrorAt(text, offset, 'open-comment');
+  const scanner = createScanner(text, true);
+  scanner.scan();
+  const begins = scanner.getTokenOffset();
+  if (!/[{["]/.test(text.charAt(begins))) return syntaxErrorAt(text, begins, 'beginning');
+  const [before, behind] = [text.slice(0, offset).slice(-AROUND), text.slice(offset)];
+  if (code === 'CommaExpected' && /^[}\]]/.test(behind))
+    return syntaxErrorAt(text, offset, 'closing');
+  const isLast = text.slice(offset + length).trim() === '';
+  if (isLast && codes.some((each) => each.startsWith('Close'))) {
+    return syntaxErrorAt(text, offset, 'cut-off');
+  }
+  const pattern = PATTERNS.find(([, left, right]) => left.test(before) && right.test(behind));
+  if (pattern) return syntaxErrorAt(text, offset, pattern[0]);
+  // The text starts with a field name, so the outer braces are missing.
+  if (text.charAt(begins) === '"') return syntaxErrorAt(text, begins, 'beginning');
+  const why = (isLast && code === 'InvalidSymbol' ? 'more' : BY_CODE[code]) ?? 'nothing';
+  const syntaxError = syntaxErrorAt(text, offset, why);
+  // Report a missing comma at the end of the previous value, which may be on an earlier line.
+  return why === 'comma'
+    ? { ...syntaxError, offset: text.slice(0, offset).trimEnd().length }
+    : syntaxError;
+}
+
+function syntaxErrorAt(text: string, offset: number, why: string): JsonSyntaxError {
+  // For a number, include the part already parsed: "15" of "15,000".
+  const taken = why === 'number' ? /[\d., ]*$/.exec(text.slice(0, offset).slice(-AROUND))![0] : '';
+  const begins = offset - taken.trimStart().length;
+  const behind = text.slice(begins, offset + AROUND);
+  const found = /^(?:"[^"\r\n]*"?|\d[\w., ]*\w|[\w.+-]+|\S)/.exec(behind)?.[0] ?? '';
+  const shown = found.replace(/^"(.+?)"?$/, '$1').replace(/\p{C}/gu, '\ufffd');
+  return { why, found: shown, offset: begins };
+}

@@ -1,0 +1,268 @@
+/**
+ * Warnings about valid scenarios with implausible values, usually a unit error: a link faster than light, a
+ * deadline that cannot be met. The scenario still runs. No warning depends on the seed.
+ */
+import { LIMITS, scenarioModelCard, delayRangeOf } from '../engine/index.ts';
+import type { ClassLatencies, LatencySpec, Micros, Scenario, Site } from '../engine/index.ts';
+import type { ParsedJson } from './json.ts';
+
+export interface ScenarioWarning {
+  readonly kind:
+    /** Sites `a` and `b`, `km` apart, have a latency of `given` µs; light in fibre needs `least`. */
+    | 'too-fast'
+    /** Site `a` is `km` from `b`; swapping its latitude and longitude would make the link plausible. */
+    | 'exchanged'
+    /** The whole run lasts only `given` µs. */
+    | 'too-short'
+    /** A client's deadline is `given` µs, but a round trip takes at least `least`. */
+    | 'no-time'
+    /** The election timeout is `given` µs, but a round trip to a majority takes at least `least`. */
+    | 'no-leader'
+    /** A timeline entry is at `given` µs: implausibly early, but not at the very start. */
+    | 'too-soon'
+    /** A cut is healed at `given` µs, before the first request. */
+    | 'in-vain'
+    /** `fibre` is healed before its first cut, which is at `given` µs. */
+    | 'heals-early'
+    /** The field `name` appears twice with different values. */
+    | 'twice';
+  /** Dotted path of the field. */
+  readonly path: string;
+  /** Message parameters. `perhaps` is the suggested value in microseconds. */
+  readonly parameters: Readonly<Record<string, string | number>>;
+}
+
+export const duplicateFieldWarnings = ({ twice }: ParsedJson): readonly ScenarioWarning[] =>
+  twice.map((path) => ({ kind: 'twice', path, parameters: { name: path.split('.').at(-1)! } }));
+
+/** Takes the scenario as written, before its crowd is expanded into clients. */
+export function scenarioWarnings(scenario: Scenario): readonly ScenarioWarning[] {
+  const minLatency = minLatencies(scenario);
+  return [
+    ...tooFar(scenario),
+    ...noTime(scenario, minLatency),
+    ...noLeader(scenario, minLatency),
+    ...tooShort(scenario),
+    ...tooSoon(scenario),
+    ...inVain(scenario),
+    ...healsEarly(scenario),
+  ];
+}
+
+/** Suggests reading the value as milliseconds, if that would reach `least`. */
+const perhaps = (given: Micros, least: Micros): ScenarioWarning['parameters'] =>
+  given * 1000 >= least ? { perhaps: given * 1000 } : {};
+
+/** Warns of faster-than-light links. Blames swapped coordinates instead if swapping one site's fixes some. */
+function tooFar(scenario: Scenario): ScenarioWarning[] {
+  const warnings = tooFast(scenario);
+  if (warnings.length === 0) return [];
+  const turned = scenario.sites.map((site, index) => {
+    const sites = scenario.sites.with(index, exchanged(site));
+    return { site, index, left: tooFast({ ...scenario, sites }) };
+  });
+  const [best] = turned.toSorted(
+    (a, b) => a.left.length - b.left.length || Math.abs(b.site.lat) - Math.abs(a.site.lat),
+  );
+  if (!best || best.left.length >= warnings.length) return warnings;
+  const { a, b, km } = warnings.find(({ parameters: { a, b } }) => [a, b].includes(best.site.id))!
+    .parameters as Readonly<Record<'a' | 'b' | 'km', string | number>>;
+  const parameters = { a: best.site.id, b: a === best.site.id ? b : a, km };
+  return [{ kind: 'exchanged', path: `sites.${best.index}.lat`, parameters }, ...best.left];
+}
+
+/** Warns of the first faster-than-light latency field of each link and path override. */
+function tooFast(scenario: Scenario): ScenarioWarning[] {
+  const { sites, fibres, paths = [], remoteExtra = 0 } = scenario;
+  const siteOf = new Map(sites.map((site) => [site.id, site]));
+  const warn = (a: string, b: string, path: string, latencies: Latencies): ScenarioWarning[] => {
+    const [from, to] = [siteOf.get(a)!, siteOf.get(b)!];
+    const km = kilometres(from, to);
+    const extra = from.region === to.region ? 0 : remoteExtra;
+    const least = Math.round(km * MICROS_PER_KM);
+    const field = latencies
+      .flatMap(([name, latency]) => (latency ? leastFields(latency, `${path}.${name}`) : []))
+      .find(([, given]) => given + extra < least);
+    if (!field) return [];
+    const [at, given] = field;
+    const parameters = { a, b, km: Math.round(km), given, least, ...perhaps(given, least) };
+    return [{ kind: 'too-fast', path: at, parameters }];
+  };
+  // Skip links whose latency is overridden by a path.
+  const own = new Set(paths.flatMap(({ from, to }) => [`${from}+${to}`, `${to}+${from}`]));
+  return [
+    ...fibres.flatMap(({ a, b, latency, reverse, classes }, i) =>
+      own.has(`${a}+${b}`)
+        ? []
+        : warn(a, b, `fibres.${i}`, [
+            ['latency', latency],
+            ['reverse', reverse],
+            ...classesIn(classes),
+          ]),
+    ),
+    ...paths.flatMap(({ from, to, latency, classes }, i) =>
+      warn(from, to, `paths.${i}`, [['latency', latency], ...classesIn(classes)]),
+    ),
+  ];
+}
+
+type Latencies = readonly (readonly [name: string, latency: LatencySpec | undefined])[];
+
+const classesIn = (classes: ClassLatencies = {}): Latencies =>
+  Object.entries(classes).map(([name, latency]) => [`classes.${name}`, latency]);
+
+/** The fields that give a distribution's minimum, or its mean if it has no explicit minimum. */
+function leastFields(latency: LatencySpec, path: string): readonly (readonly [string, Micros])[] {
+  switch (latency.kind) {
+    case 'constant':
+      return [[`${path}.micros`, latency.micros]];
+    case 'uniform':
+      return [[`${path}.min`, latency.min]];
+    case 'exponential':
+      return latency.min === undefined
+        ? [[`${path}.mean`, latency.mean]]
+        : [[`${path}.min`, latency.min]];
+    case 'pareto':
+      return [[`${path}.scale`, latency.scale]];
+    case 'mixture':
+      return latency.parts.flatMap(({ of }, i) => leastFields(of, `${path}.parts.${i}.of`));
+  }
+}
+
+/** Warns of client and crowd deadlines shorter than the fastest possible round trip. */
+function noTime({ clients, crowd, hosts }: Scenario, minLatency: MinLatency): ScenarioWarning[] {
+  const siteOf = new Map(hosts.map(({ id, site }) => [id, site]));
+  const warn = (
+    path: string,
+    given: Micros,
+    access: LatencySpec,
+    oneWay: Micros,
+  ): ScenarioWarning[] => {
+    const least = 2 * (delayRangeOf(access).least + oneWay);
+    if (given >= least) return [];
+    return [{ kind: 'no-time', path, parameters: { given, least, ...perhaps(given, least) } }];
+  };
+  return [
+    ...clients.flatMap(({ site, host, deadline, access }, i) =>
+      warn(`clients.${i}.deadline`, deadline, access, minLatency(site, siteOf.get(host)!)),
+    ),
+    ...(crowd ? warn('crowd.deadline', crowd.deadline, crowd.access, 0) : []),
+  ];
+}
+
+/** Warns of services in which every candidate times out before a majority can reply. */
+function noLeader(scenario: Scenario, minLatency: MinLatency): ScenarioWarning[] {
+  const siteOf = new Map(scenario.hosts.map(({ id, site }) => [id, site]));
+  return scenarioModelCard(scenario).services.flatMap((service): ScenarioWarning[] => {
+    const { electionTimeoutMax: given } = service.config as { electionTimeoutMax?: Micros };
+    if (given === undefined) return [];
+    const { hosts, raft } = scenario.services[service.id]!;
+    const places = (raft?.members ?? hosts).map((host) => siteOf.get(host)!);
+    // The candidate's own vote is instant, so the nearest half of the others completes a majority.
+    const rounds = places.map((candidate) => {
+      const others = places.map((place) => 2 * minLatency(candidate, place)).sort((a, b) => a - b);
+      return others[Math.floor(places.length / 2)]!;
+    });
+    const least = Math.min(...rounds);
+    if (given >= least) return [];
+    const path = `services.${service.id}.${service.protocol}.electionTimeoutMax`;
+    return [{ kind: 'no-leader', path, parameters: { given, least, ...perhaps(given, least) } }];
+  });
+}
+
+/** Times below this many microseconds are probably unit errors. */
+const SOON = 1000;
+
+/** Suggests reading the value as seconds, else milliseconds, if that fits within `duration`. */
+function inRun(given: Micros, duration: Micros): ScenarioWarning['parameters'] {
+  const meant = [1_000_000, 1000].map((unit) => given * unit).find((at) => at <= duration);
+  return { given, ...(meant !== undefined && { perhaps: meant }) };
+}
+
+const tooShort = ({ duration }: Scenario): ScenarioWarning[] =>
+  duration < SOON
+    ? [{ kind: 'too-short', path: 'duration', parameters: inRun(duration, LIMITS.duration) }]
+    : [];
+
+/** Warns of a timeline entry in the first millisecond. `at` = 1 is exempt: it means "from the start". */
+function tooSoon({ timeline, duration }: Scenario): ScenarioWarning[] {
+  const index = timeline.findIndex(({ at }) => at > 1 && at < SOON);
+  if (index < 0) return [];
+  const parameters = inRun(timeline[index]!.at, duration);
+  return [{ kind: 'too-soon', path: `timeline.${index}.at`, parameters }];
+}
+
+/** Warns of a heal before the first request, but only if its time read as milliseconds fits the run. */
+function inVain({ timeline, clients, crowd, duration }: Scenario): ScenarioWarning[] {
+  const asked = [
+    ...timeline.flatMap(({ kind, at }) => (kind === 'invoke' ? [at] : [])),
+    ...clients.flatMap(({ workload }) => (workload ? [workload.start] : [])),
+    ...(crowd && crowd.size > 0 ? [crowd.start] : []),
+  ];
+  const first = Math.min(...asked);
+  const index = timeline.findIndex(({ kind, at }) => kind === 'heal' && at >= SOON && at <= first);
+  const { at: given = 0 } = timeline[index] ?? {};
+  const wasCut = timeline.some(({ kind, at }) => kind === 'cut' && at < given);
+  if (!wasCut || first === Infinity || given * 1000 > duration) return [];
+  const parameters = { given, perhaps: given * 1000 };
+  return [{ kind: 'in-vain', path: `timeline.${index}.at`, parameters }];
+}
+
+function healsEarly({ timeline }: Scenario): ScenarioWarning[] {
+  const firstCut = new Map<string, Micros>();
+  for (const { at, fibres } of timeline.filter((act) => act.kind === 'cut')) {
+    for (const fibre of fibres) firstCut.set(fibre, Math.min(at, firstCut.get(fibre) ?? at));
+  }
+  return timeline.flatMap((act, index): ScenarioWarning[] => {
+    if (act.kind !== 'heal') return [];
+    const early = act.fibres
+      .map((fibre) => ({ fibre, given: firstCut.get(fibre) ?? 0 }))
+      .find(({ given }) => given > act.at);
+    if (!early) return [];
+    return [{ kind: 'heals-early', path: `timeline.${index}.at`, parameters: early }];
+  });
+}
+
+/** Minimum latency between two sites over any route, in microseconds. */
+type MinLatency = (from: string, to: string) => Micros;
+
+function minLatencies({ sites, fibres, paths = [] }: Scenario): MinLatency {
+  const indexOf = new Map(sites.map(({ id }, index) => [id, index]));
+  const least = sites.map((_, a) => sites.map((_, b) => (a === b ? 0 : Infinity)));
+  const offer = (from: string, to: string, latencies: Latencies): void => {
+    const [a, b] = [indexOf.get(from)!, indexOf.get(to)!];
+    const given = latencies.flatMap(([, latency]) => (latency ? delayRangeOf(latency).least : []));
+    least[a]![b] = Math.min(least[a]![b]!, ...given);
+  };
+  for (const { a, b, latency, reverse, classes } of fibres) {
+    const latencies: Latencies = [['', latency], ['', reverse], ...classesIn(classes)];
+    offer(a, b, latencies);
+    offer(b, a, latencies);
+  }
+  for (const { from, to, latency, classes } of paths) {
+    offer(from, to, [['', latency], ...classesIn(classes)]);
+  }
+  for (const via of least.keys()) {
+    for (const row of least) {
+      for (const to of row.keys()) row[to] = Math.min(row[to]!, row[via]! + least[via]![to]!);
+    }
+  }
+  return (from, to) => least[indexOf.get(from)!]![indexOf.get(to)!]!;
+}
+
+const EARTH_KM = 6371;
+/** Propagation delay of light in fibre with a refractive index of 1.468. */
+const MICROS_PER_KM = 4.897;
+
+/** Swaps latitude and longitude, if the result is a valid position. */
+const exchanged = (site: Site): Site =>
+  Math.abs(site.lon) <= 90 ? { ...site, lon: site.lat, lat: site.lon } : site;
+
+/** Great-circle distance (haversine formula). */
+function kilometres(a: Site, b: Site): number {
+  const radians = (degrees: number): number => (degrees * Math.PI) / 180;
+  const [north, east] = [radians(b.lat - a.lat), radians(b.lon - a.lon)];
+  const level = Math.cos(radians(a.lat)) * Math.cos(radians(b.lat));
+  const half = Math.sin(north / 2) ** 2 + level * Math.sin(east / 2) ** 2;
+  return 2 * EARTH_KM * Math.asin(Math.sqrt(Math.min(1, half)));
+}

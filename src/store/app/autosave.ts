@@ -1,0 +1,115 @@
+/**
+ * Persists preferences, the run and the playhead across reloads, in storage and the URL. The run is saved as a
+ * link, or as text if it is too large.
+ */
+import type { Run } from '../../engine/index.ts';
+import type { LinkContent } from '../../share/link.ts';
+import type { AppPorts } from './ports.ts';
+import {
+  NOTHING_SAVED,
+  ownFirst,
+  readRunText,
+  readSaved,
+  isRunUnchanged,
+  savedFrom,
+  mergeSaved,
+  writeRunText,
+  writeSaved,
+} from '../persistence/saved.ts';
+import type { Saved } from '../persistence/saved.ts';
+import type { Storage } from '../state/storage.ts';
+import type { State } from '../state/state.ts';
+import type { LazyFeatures } from './lazy-features.ts';
+
+export class Autosave {
+  /** The saved state at startup. */
+  readonly saved: Saved;
+  /** True on a first visit, when nothing was saved. */
+  readonly isNew: boolean;
+  /** Storage for runs and drafts saved as text. */
+  readonly storage: Storage;
+  private readonly ports: Pick<AppPorts, 'storage' | 'tab' | 'address' | 'workshop'>;
+  /** The state that this tab last saved. */
+  private last: Saved;
+  private savedAsText: Run | null | undefined = undefined;
+  /** Fragments of runs that the user navigated away from, reachable with Back and Forward. */
+  private readonly visited: Set<string | null>;
+
+  constructor(ports: Autosave['ports']) {
+    this.ports = ports;
+    this.storage = ownFirst(ports.tab, ports.storage);
+    const shared = readSaved(ports.storage);
+    const { fragment, playhead } = readSaved(ports.tab);
+    this.saved = fragment === null ? shared : { ...shared, fragment, playhead };
+    this.last = this.saved;
+    this.isNew = this.saved === NOTHING_SAVED;
+    this.visited = new Set([this.saved.fragment]);
+  }
+
+  /** Starts a new history entry before showing another run, and marks the current run as visited. */
+  turn(): void {
+    this.ports.address.turn?.();
+    this.visited.add(this.last.fragment);
+  }
+
+  /** True if this fragment has not been shown in this tab before. */
+  isUnvisited(fragment: string): boolean {
+    this.visited.add(this.last.fragment);
+    return !this.visited.has(fragment);
+  }
+
+  /** The run and playhead of the last visit, or null. */
+  lastSession(features: LazyFeatures): LinkContent | null {
+    const { fragment, playhead } = this.saved;
+    if (fragment === '') return features.openSavedRun(readRunText(this.storage), playhead);
+    const opened = fragment === null ? null : features.openFragment(fragment);
+    return opened?.ok ? opened.link : null;
+  }
+
+  /** `fragmentOf` builds the current run's link. Pass null during the opening. */
+  save(
+    state: State,
+    openingSeen: boolean,
+    fragmentOf: ((features: LazyFeatures) => string) | null,
+  ): void {
+    const features = fragmentOf && this.ports.workshop.now();
+    if (fragmentOf && !features) {
+      // The link code is not loaded: keep the previously saved run. Load errors are reported on a user action.
+      this.ports.workshop.load().catch(() => undefined);
+      const { fragment, playhead } = this.last;
+      this.write({ ...savedFrom(state, openingSeen, fragment), playhead });
+      return;
+    }
+    const fragment = features && fragmentOf ? fragmentOf(features) : null;
+    const before = this.last;
+    this.write(savedFrom(state, openingSeen, fragment));
+    const moved = !isRunUnchanged(before, this.last);
+    this.saveRunText(features && fragment === '' ? features : null, state.run, moved);
+    // A stale URL would make a reload open a different run.
+    if (fragment !== null) this.ports.address.write(fragment);
+  }
+
+  private write(now: Saved): void {
+    const { storage, tab } = this.ports;
+    writeSaved(storage, mergeSaved(readSaved(storage), this.last, now));
+    writeSaved(tab, now);
+    this.last = now;
+  }
+
+  /**
+   * Writes an oversized run's text when it changes, and clears it once the run fits a link again. Another tab's
+   * text in shared storage is left alone until this tab's run has `moved`.
+   */
+  private saveRunText(features: LazyFeatures | null, shown: Run, moved: boolean): void {
+    const run = features && shown;
+    if (run === null && this.savedAsText === null) return;
+    const { storage, tab } = this.ports;
+    const isOurs = readRunText(storage) === readRunText(tab);
+    if (run === this.savedAsText && (isOurs || !moved)) return;
+    this.savedAsText = run;
+    const text = features && run ? features.runFileText(run) : '';
+    // Write both separately, since only one storage may be full.
+    writeRunText(tab, text);
+    if (run || isOurs) writeRunText(storage, text);
+  }
+}

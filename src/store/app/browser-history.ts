@@ -1,0 +1,59 @@
+/**
+ * Browser history entries. Each page visit has its own number; overlays (a panel, comparison, presenter view) add
+ * entries with the same number (ui/base/back.ts). Visits that show the same run share a run number, so navigating
+ * between them does not reload it.
+ */
+interface Entry {
+  readonly visit?: number;
+  readonly run?: number;
+  /** True if the opening was playing at this entry. It has no link to restore from. */
+  readonly opening?: boolean;
+  /** Number of overlays open at this entry that persist across visits. */
+  readonly lasting?: number;
+}
+
+const entry = (): Entry => (history.state as Entry | null) ?? {};
+
+let shown: Entry = {};
+let lastNumber = 0;
+
+/** A number that is unique across reloads and within one millisecond. */
+function nextNumber(): number {
+  lastNumber = Math.max(lastNumber + 1, Date.now());
+  return lastNumber;
+}
+
+/** Call after navigation. Returns what differs at the new entry; a followed link has no numbers yet. */
+export function syncHistoryEntry(): 'link' | 'run' | 'opening' | 'page' | 'nothing' {
+  const before = shown;
+  const isNew = entry().visit === undefined;
+  const { visit = nextNumber(), run = visit, opening } = entry();
+  shown = { visit, run };
+  history.replaceState({ ...entry(), ...shown }, '');
+  if (isNew) return 'link';
+  if (run !== before.run) return opening === true ? 'opening' : 'run';
+  return visit === before.visit ? 'nothing' : 'page';
+}
+
+function push(address: string | undefined, same: Pick<Entry, 'run'>): void {
+  const { lasting = 0 } = entry();
+  history.pushState({ ...same, lasting, inherited: lasting }, '', address);
+  syncHistoryEntry();
+}
+
+/** Pushes an entry for a new run, so that Back returns to the previous one. */
+export function pushRunEntry(address?: string, opening = false): void {
+  history.replaceState({ ...entry(), opening }, '');
+  push(address, {});
+}
+
+/** Pushes an entry for another page of the same run. */
+export function visitPage(address: string): void {
+  const { run } = entry();
+  push(address, run === undefined ? {} : { run });
+}
+
+/** Replaces the current entry's URL. The entry now has a link, so it no longer counts as the opening. */
+export function replaceEntryUrl(address: string): void {
+  history.replaceState({ ...entry(), opening: false }, '', address);
+}

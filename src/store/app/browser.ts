@@ -1,0 +1,67 @@
+/** Wires the app to the browser: animation frames, storage, the URL and the worker. */
+import { openWorker } from '../../worker/run/channel.ts';
+import type { App } from '../state/app.ts';
+import { createApp } from './create-app.ts';
+import type { AppPorts } from './ports.ts';
+import { lazyModule } from './lazy-module.ts';
+import { NO_STORAGE } from '../persistence/saved.ts';
+import type { Storage } from '../state/storage.ts';
+import { syncHistoryEntry } from './browser-history.ts';
+import { addressPort, followHistory } from './url-sync.ts';
+import { pageIn, playgroundIn } from '../state/destinations.ts';
+
+/** Merely accessing the storage property can throw. */
+function browserStorage(name: 'localStorage' | 'sessionStorage'): Storage {
+  try {
+    return window[name];
+  } catch {
+    return NO_STORAGE;
+  }
+}
+
+const everyFrame: AppPorts['everyFrame'] = (tick) => {
+  let last: number | null = null;
+  let handle = requestAnimationFrame(function frame(now) {
+    // No frames fire in a hidden tab; the app ignores the resulting long gap.
+    if (last !== null) tick(now - last);
+    last = now;
+    handle = requestAnimationFrame(frame);
+  });
+  return () => cancelAnimationFrame(handle);
+};
+
+/** Creates the app without starting it. */
+export function createBrowserApp(): App {
+  const motionQuery = window.matchMedia('(prefers-reduced-motion: reduce)');
+  const workshop = lazyModule(() => import('./lazy-features.ts'));
+  syncHistoryEntry();
+  const { search } = window.location;
+  const embedded = new URLSearchParams(search).has('embed');
+  const app: App = createApp({
+    openLine: openWorker,
+    storage: browserStorage('localStorage'),
+    tab: browserStorage('sessionStorage'),
+    everyFrame,
+    address: addressPort(() => app, embedded),
+    reducedMotion: motionQuery.matches,
+    languages: navigator.languages,
+    reloaded: performance
+      .getEntriesByType('navigation')
+      .some((entry) => 'type' in entry && entry.type === 'reload'),
+    workshop,
+    device: navigator,
+    embedded,
+    panel: pageIn(search),
+    playground: playgroundIn(search),
+  });
+  motionQuery.addEventListener('change', () => app.actions.setReducedMotion(motionQuery.matches));
+  followHistory(app, (then) => {
+    if (workshop.now()) then();
+    // Proceed even if the download fails; opening the link then reports the error.
+    else void workshop.load().then(then, then);
+  });
+  document.addEventListener('visibilitychange', () => {
+    if (document.visibilityState === 'hidden') app.save();
+  });
+  return app;
+}

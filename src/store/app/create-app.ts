@@ -1,0 +1,407 @@
+/** Assembles the app from its store, session, opening and actions. */
+import { createStore } from 'zustand/vanilla';
+import type { StoreApi } from 'zustand/vanilla';
+import { ENGINE_REVISION } from '../../engine/index.ts';
+import type { InterventionRefusal, Run } from '../../engine/index.ts';
+import type { LinkContent } from '../../share/link.ts';
+import { InterventionController } from './interventions.ts';
+import type { App } from '../state/app.ts';
+import { LinkRestore } from './link-restore.ts';
+import { preferenceActions } from './preferences.ts';
+import { Director } from '../opening/director.ts';
+import type { OpenResult } from '../persistence/documents.ts';
+import { firstState, freshStart } from './fresh.ts';
+import { withLockGuard } from './guarded.ts';
+import { IdlePause } from './idle-pause.ts';
+import { freshCheckpoint } from '../run/initial.ts';
+import { Autosave } from './autosave.ts';
+import type { ComparisonRuns } from '../compare/comparison-runs.ts';
+import { FeatureLoader } from './feature-loader.ts';
+import { leaveMoment, stepBy } from '../run/moments.ts';
+import { isHopByHop } from '../run/watched.ts';
+import { OPENING_SCENARIO, OPENING_SEED } from '../run/first-run.ts';
+import { GAP_MS } from '../run/pacing.ts';
+import type { AppPorts } from './ports.ts';
+import { playgroundOpener } from './playground.ts';
+import { Replays } from './replays.ts';
+import { RunSession } from '../run/session.ts';
+import type {
+  ShareLinkOptions,
+  ShareLinkResult,
+  Actions,
+  State,
+  Switched,
+} from '../state/state.ts';
+import { lazyTravel } from './lazy-travel.ts';
+import { chooseTraffic } from './traffic-choice.ts';
+import type { LazyFeatures } from './lazy-features.ts';
+
+const SAVE_EVERY_MS = 3000;
+const IN_ADDRESS = ['run', 'lanes', 'playing', 'lesson'] as const;
+
+/** The app's object graph. Actions and the frame tick are its only entry points. */
+class Application implements App {
+  readonly store: StoreApi<State>;
+  readonly actions: Actions;
+  readonly storage: AppPorts['storage'];
+  private readonly ports: AppPorts;
+  private readonly session: RunSession;
+  private readonly director: Director;
+  private readonly replays: Replays;
+  private readonly interventions: InterventionController;
+  private readonly idle: IdlePause;
+  private openingSeen: boolean;
+  /** The system's reduced-motion preference. The opening may temporarily override it in the store. */
+  private reducedMotion: boolean;
+  private drawing = false;
+  /** True once a run has been chosen, from saved state, a link or a user action. */
+  private begun = false;
+  private sinceSaveMs = 0;
+  /** True if the run or play state has changed since the last save. */
+  private unsaved = false;
+  private readonly linkRestore: LinkRestore;
+  private readonly features: FeatureLoader;
+  private stopFrames: (() => void) | null = null;
+  private comparisons: ComparisonRuns | null = null;
+  private readonly autosave: Autosave;
+
+  constructor(ports: AppPorts) {
+    const autosave = new Autosave(ports);
+    const { saved } = autosave;
+    this.ports = ports;
+    this.storage = autosave.storage;
+    this.openingSeen = saved.openingSeen;
+    this.reducedMotion = ports.reducedMotion;
+    this.autosave = autosave;
+    this.store = createStore<State>(() => firstState(autosave, ports));
+    const reports = {
+      onRefusal: (refusal: InterventionRefusal): void => this.interventions.refused(refusal),
+      onActed: (): void => this.interventions.acted(),
+      onLoad: (): void => {
+        this.begun = true;
+        this.interventions.forget();
+      },
+      onRetreat: (): void => {
+        this.linkRestore.forget();
+        this.director.leave();
+      },
+    };
+    this.session = new RunSession(this.store, ports.openLine, reports, freshCheckpoint());
+    // Restore the playback speed only on a reload; a new visit starts with Auto.
+    if (ports.reloaded === true && saved.speed) this.session.setSpeed(saved.speed);
+    this.features = new FeatureLoader(ports.workshop, () =>
+      this.session.say({ key: 'notFetched', parameters: {} }),
+    );
+    this.linkRestore = new LinkRestore(this.store, this.session, this.features.now);
+    this.director = new Director(this.store, this.session);
+    this.replays = new Replays({
+      store: this.store,
+      session: this.session,
+      director: this.director,
+      beside: () => this.comparisons,
+      withWorkshop: (then) => this.features.with(then),
+      prefetch: () => this.features.now()?.createPrefetcher(this.store, this.session, ports),
+      save: this.save,
+    });
+    this.interventions = new InterventionController({
+      store: this.store,
+      session: this.session,
+      director: this.director,
+      replays: this.replays,
+      beside: () => this.comparisons,
+    });
+    this.idle = new IdlePause(this.store);
+    this.actions = withLockGuard(
+      this.idle.watch(this.makeActions()),
+      () => this.state.lock !== 'none' || this.state.stopAt !== null,
+      () => this.session.say({ key: 'locked', parameters: {} }),
+    );
+    this.store.subscribe((now, before) => {
+      if (now.panel !== before.panel || isHopByHop(now) !== isHopByHop(before))
+        this.session.attend(now);
+      // A reload uses the current URL, so save these changes without waiting for the interval.
+      if (IN_ADDRESS.some((field) => now[field] !== before[field])) this.unsaved = true;
+    });
+  }
+
+  readonly frame: App['frame'] = () => this.session.frame;
+  readonly onFrame: App['onFrame'] = (listener) => this.session.onFrame(listener);
+  readonly lanes: App['lanes'] = () => this.comparisons?.apps ?? [];
+
+  readonly start = (): void => {
+    const fragment = this.ports.address.read();
+    const nothingSaved = !this.openingSeen || this.autosave.saved.fragment === null;
+    if (fragment === '' && nothingSaved) this.begin(null, '');
+    else {
+      // The run is not known yet, so hide the metrics.
+      this.patch({ replaying: 'blank' });
+      this.features.with(
+        (features) => this.begin(features, fragment),
+        () => this.begin(null, ''),
+      );
+    }
+    this.stopFrames ??= this.ports.everyFrame(this.tick);
+  };
+
+  private begin(features: LazyFeatures | null, fragment: string): void {
+    // On a slow connection the user may have chosen a run in the meantime.
+    if (this.begun) return;
+    const { panel = null, playground, embedded, languages = [] } = this.ports;
+    if (features && fragment !== '' && this.openSent(features, fragment)) {
+      if (embedded || this.autosave.isNew)
+        this.linkRestore.applyLanguage(embedded ? [] : languages);
+      this.openingSeen = true;
+      if (this.ports.reloaded === true) this.linkRestore.markRestored();
+    } else if (playground) this.freePlay(playground);
+    else if (!this.openingSeen && !embedded && !panel) {
+      const { notice } = this.state;
+      this.director.start(OPENING_SEED);
+      // Keep the notice about an invalid link, which starting the opening clears.
+      this.patch({ notice });
+    } else {
+      const left = features && this.autosave.lastSession(features);
+      if (left) {
+        this.openLinkValue(left);
+        this.linkRestore.markRestored();
+      } else this.freePlay();
+    }
+    if (panel) this.patch({ panel });
+  }
+
+  readonly stop = (): void => {
+    this.stopFrames?.();
+    this.stopFrames = null;
+    this.save();
+    this.session.close();
+    this.comparisons?.close();
+    this.replays.close();
+  };
+
+  private readonly tick = (elapsedMs: number): void => {
+    // Skip the tick while a swapped-in run is painting, or after a hidden tab or a long stall.
+    if (this.replays.prefetch?.paints() || elapsedMs > GAP_MS) return;
+    const limits = { ...this.director.limits(), ...this.comparisons?.limits() };
+    this.session.tick(elapsedMs, { ...limits, hold: limits.hold || this.drawing });
+    this.comparisons?.tick(elapsedMs);
+    if (!this.drawing) this.director.tick(elapsedMs);
+    this.linkRestore.check();
+    this.replays.tick(elapsedMs);
+    this.idle.tick(elapsedMs);
+    if (this.state.beat === 'end') this.openingSeen = true;
+    this.sinceSaveMs += elapsedMs;
+    // When paused, wait for the hash before saving, so that the URL matches the link that opened it.
+    const told = this.unsaved && (this.state.playing || this.session.settled);
+    if (told || this.sinceSaveMs >= SAVE_EVERY_MS) this.save();
+  };
+
+  private get state(): State {
+    return this.store.getState();
+  }
+
+  private patch(state: Partial<State>): void {
+    this.store.setState(state);
+  }
+
+  /** Updates a preference and saves it immediately. */
+  private choose(state: Partial<State>): void {
+    this.patch(state);
+    this.save();
+  }
+
+  readonly save = (): void => {
+    this.sinceSaveMs = 0;
+    // When paused, save again once the hash is known.
+    this.unsaved = !this.state.playing && !this.session.settled;
+    const fragmentOf = (features: LazyFeatures): string => this.offer(features, {}).fragment;
+    this.autosave.save(this.state, this.openingSeen, this.director.playing ? null : fragmentOf);
+  };
+
+  private offer(features: LazyFeatures | null, choice: ShareLinkOptions): ShareLinkResult {
+    const { playhead, hash } = this.session;
+    return features?.offerOf(this.state, playhead, hash, choice) ?? { fragment: '', leftOut: 0 };
+  }
+
+  private openSent(features: LazyFeatures, fragment: string): boolean {
+    const isNews = this.autosave.isUnvisited(fragment);
+    const isOpen = this.open(features.openFragment(fragment));
+    if (isOpen && isNews) this.linkRestore.markShared();
+    return isOpen;
+  }
+
+  private open(opened: OpenResult): boolean {
+    if (!opened.ok) {
+      this.patch({ notice: opened.notice });
+      return false;
+    }
+    this.patch({ notice: null });
+    this.openLinkValue(opened.link);
+    return true;
+  }
+
+  /** Opens a file's run and starts playing, as on page load, since it is not a shared moment. */
+  private run(opened: OpenResult): void {
+    if (this.open(opened)) this.patch({ playing: true });
+    if (opened.ok && opened.doubt) this.patch({ notice: opened.doubt });
+  }
+
+  private openLinkValue(link: LinkContent): void {
+    const keep = !this.director.playing;
+    this.director.leave();
+    this.restoreMotion();
+    this.replays.forget();
+    const { title, lock, lesson } = link;
+    this.patch({ playing: false, panel: null, title, lock, lesson, sent: null });
+    // From now on the run belongs to this engine revision, whichever one created it.
+    const run = { ...link.run, engineRevision: ENGINE_REVISION };
+    this.linkRestore.expect(link, run);
+    this.replays.show('run', { run, parked: [] }, link.playhead, { keep, blank: true });
+    this.actions.compare(link.compare.map((run) => ({ run, parked: [] })));
+    if (link.branches.length > 0)
+      this.features.with(({ withLinkBranches }) =>
+        this.session.keepBranches(withLinkBranches(this.state.branches, link.branches)),
+      );
+  }
+
+  /** Starts free play on a fresh built-in scenario. */
+  private freePlay(scenario = OPENING_SCENARIO, carried: Partial<Run> = {}): void {
+    const keep = !this.director.playing;
+    this.openingSeen = true;
+    this.director.leave();
+    this.restoreMotion();
+    this.replays.forget();
+    this.linkRestore.forget();
+    this.patch({ playing: true, panel: null, inspected: null, sent: null });
+    const { run, at, blank } = freshStart(scenario, this.ports.tab);
+    this.replays.show('run', { run: { ...run, ...carried }, parked: [] }, at, { keep, blank });
+    this.save();
+  }
+
+  private readonly openScenario = (scenario: string, carried?: Partial<Run>): void => {
+    this.autosave.turn();
+    this.patch({ notice: null });
+    this.freePlay(scenario, carried);
+  };
+
+  /** Reverts to the system's motion preference after a step-by-step opening. */
+  private restoreMotion(): void {
+    this.patch({ reducedMotion: this.reducedMotion });
+  }
+
+  private startOpening(reducedMotion: boolean): void {
+    this.patch({ reducedMotion });
+    this.replays.forget();
+    this.director.start(OPENING_SEED);
+  }
+
+  private proceed(): void {
+    if (this.state.asked === 'doors') this.freePlay();
+    else {
+      // The primary button also resumes a paused opening.
+      this.patch({ playing: true, notice: null });
+      this.director.event({ kind: 'proceed' });
+    }
+  }
+
+  private compare({ ComparisonRuns, isRunnable }: LazyFeatures, wanted: readonly Switched[]): void {
+    this.comparisons ??= new ComparisonRuns({
+      page: this,
+      openLine: this.ports.openLine,
+      playhead: () => this.session.playhead,
+      adopt: (interventions, playhead) => this.session.adopt(interventions, playhead),
+      runs: isRunnable,
+    });
+    this.comparisons.show(wanted);
+  }
+
+  private makeActions(): Actions {
+    return {
+      ...preferenceActions({
+        choose: (choice) => this.choose(choice),
+        reread: () => this.director.event({ kind: 'reread' }),
+        wishMotion: (reducedMotion) => {
+          this.reducedMotion = reducedMotion;
+          this.patch({ reducedMotion });
+        },
+      }),
+      cut: (fibres, where) => this.interventions.cut(fibres, where),
+      heal: (fibres) => this.interventions.heal(fibres),
+      repairAll: () => this.interventions.repairAll(),
+      hand: (intervention) => this.interventions.act(intervention),
+      pay: (client, amount) => this.interventions.pay(client, amount),
+      change: (client, change) => this.interventions.change(client, change),
+      check: (client) => this.interventions.check(client),
+      setMode: (mode) => this.replays.setMode(mode),
+      lookAt: (shown) => this.session.lookAt(shown),
+      tune: (changes, mode) => this.replays.tune(changes, mode),
+      compare: (systems) => this.features.with((features) => this.compare(features, systems)),
+      undo: () => this.interventions.undo(),
+      redo: () => this.interventions.redo(),
+      giveUp: () => {
+        this.linkRestore.forget();
+        this.replays.forget();
+        this.replays.giveUp(() => this.freePlay());
+      },
+      startAgain: () => this.replays.startAgain(),
+      openStage: (scenario) =>
+        typeof scenario === 'string'
+          ? this.openScenario(scenario)
+          : this.openScenario(scenario.name, { scenario, settings: [] }),
+      // Wait for the link code, so that the outgoing run gets a link in the history.
+      openPlayground: (map) => this.features.with(playgroundOpener(this, this.openScenario, map)),
+      afterActions: (then) => this.replays.later(then),
+      beginEntry: () => this.autosave.turn(),
+      refit: (path, value) => this.replays.tune([{ path, value }], undefined, false),
+      setTraffic: (level) => chooseTraffic(level, this.state.run, this.replays, this.ports.tab),
+      play: (playing) => {
+        // The opening resumes from its own position, never from a past moment being viewed.
+        const told = playing && this.director.playing;
+        if (!told || !leaveMoment(this.store, this.session)) this.patch({ playing });
+      },
+      step: (direction) => {
+        if (!this.director.playing) stepBy(this.store, this.session, direction);
+      },
+      look: (time) => this.session.look(time),
+      travel: lazyTravel(this.store, this.session, this.replays),
+      leaveMoment: () => leaveMoment(this.store, this.session),
+      inspect: (inspected) => this.patch({ panel: 'inspector', inspected }),
+      setSpeed: (factor) => this.session.setSpeed(factor),
+      holdFor: (drawing) => void (this.drawing = drawing),
+      proceed: () => this.proceed(),
+      skipOpening: () => this.freePlay(),
+      startOpening: () => this.startOpening(this.reducedMotion),
+      // Step-by-step mode is the opening with reduced motion: still hops and a Next button.
+      learnOpening: () => this.startOpening(true),
+      anotherSeed: () => this.replays.anotherSeed(),
+      openPanel: (panel, operations) => {
+        const show = (): void => this.patch({ panel, listed: operations ?? [] });
+        // Clear an intervention's notice, which would cover the panel. Undo remains in the toolbar.
+        if (panel !== null && this.state.notice?.hand) this.patch({ notice: null });
+        if (panel === 'share') this.features.with(show);
+        else show();
+      },
+      cannotOpen: () => this.patch({ panel: null, notice: { key: 'notFetched', parameters: {} } }),
+      openLink: (fragment, story, panel) =>
+        this.features.with((features) => {
+          const opened = features.openFragment(fragment);
+          if (story === undefined || !opened.ok) this.openSent(features, fragment);
+          else {
+            this.openLinkValue({ ...opened.link, playing: true });
+            this.patch({ notice: { key: 'told', parameters: { story } }, panel: panel ?? null });
+          }
+        }),
+      showRun: (run, at) => this.replays.show('run', { run, parked: [] }, at, { keep: false }),
+      openRun: (run, at) => this.replays.show('run', { run, parked: [] }, at),
+      openFile: (text) => this.features.with(({ openText }) => this.run(openText(text))),
+      openTextFile: async (file) => {
+        const features = await this.features.fetch();
+        if (features) this.run(await features.openTextFile(file));
+      },
+      link: (choice) => this.offer(this.features.now(), choice),
+      playSent: (play) => this.linkRestore.playSent(play),
+      unlock: () => this.choose({ lock: 'none', notice: null }),
+      dismissNotice: () => this.patch({ notice: null }),
+    };
+  }
+}
+
+export const createApp = (ports: AppPorts): App => new Application(ports);

@@ -1,0 +1,24 @@
+/** Initial state of the page and of a built-in scenario. */
+import { preferredLanguage } from '../persistence/browser-language.ts';
+import { CURTAIN, OPENING_SCENARIO } from '../run/first-run.ts';
+import { initialState } from '../run/initial.ts';
+import type { State } from '../state/state.ts';
+import type { Autosave } from './autosave.ts';
+import type { AppPorts } from './ports.ts';
+import { playgroundRun } from './traffic-choice.ts';
+
+/** Simulated time by which every built-in scenario has elected a leader. */
+const LED_BY = 2_000_000;
+
+/** A first visit uses the browser's language, except when embedded, where the author's applies. */
+export function firstState({ saved, isNew }: Autosave, ports: AppPorts): State {
+  const { embedded, reducedMotion, languages = [] } = ports;
+  const language = (isNew && !embedded && preferredLanguage(languages)) || saved.language;
+  return { ...initialState({ ...saved, language }, reducedMotion), embedded };
+}
+
+/** `blank` is true if the map differs from the static first frame, so nothing shows until the run loads. */
+export function freshStart(scenario: string, tab: AppPorts['tab']) {
+  const blank = scenario !== OPENING_SCENARIO;
+  return { run: playgroundRun(scenario, tab), at: blank ? LED_BY : CURTAIN, blank };
+}

@@ -1,0 +1,34 @@
+/** Enforces locked links, whose recipients can play and compare the run but not change it. */
+import type { Actions } from '../state/state.ts';
+
+/** Actions that modify the current run. */
+export const CHANGING: ReadonlySet<string> = new Set<keyof Actions>([
+  'cut',
+  'heal',
+  'repairAll',
+  'hand',
+  'pay',
+  'change',
+  'check',
+  'setMode',
+  'tune',
+  'openRun',
+  'undo',
+  'redo',
+  'anotherSeed',
+  'refit',
+  'setTraffic',
+]);
+
+/** Wraps the actions so that those in `CHANGING` call `refuse` instead while `isLocked`. */
+export function withLockGuard(
+  actions: Actions,
+  isLocked: () => boolean,
+  refuse: () => void,
+): Actions {
+  const guard = ([name, act]: [string, (...all: unknown[]) => unknown]) => [
+    name,
+    CHANGING.has(name) ? (...all: unknown[]) => (isLocked() ? refuse() : act(...all)) : act,
+  ];
+  return Object.fromEntries(Object.entries(actions).map(guard)) as Actions;
+}

@@ -1,0 +1,63 @@
+/** Pauses an idle page, so that background traffic does not drain the battery or exhaust the run. */
+import type { StoreApi } from 'zustand/vanilla';
+import type { Actions, State } from '../state/state.ts';
+import { CHANGING } from './guarded.ts';
+
+export const IDLE_PAUSE_MS = 180_000;
+
+/** Actions that the app also calls automatically, so they do not count as user activity. */
+const AUTOMATIC: ReadonlySet<string> = new Set<keyof Actions>([
+  'travel',
+  'dismissNotice',
+  'reread',
+  'link',
+]);
+
+/** Actions whose effect needs time to pass. Seeking or opening a panel leaves the page paused. */
+const RESUMING: ReadonlySet<string> = new Set([...CHANGING, 'compare', 'startAgain', 'setSpeed']);
+
+export class IdlePause {
+  private readonly store: StoreApi<State>;
+  private idleMs = 0;
+  /** True if paused for idleness rather than by the user. */
+  private paused = false;
+
+  constructor(store: StoreApi<State>) {
+    this.store = store;
+  }
+
+  /** Wraps the actions so that each user action resets the idle timer. */
+  watch(actions: Actions): Actions {
+    const watched = ([name, act]: [string, (...all: unknown[]) => unknown]) => [
+      name,
+      (...all: unknown[]) => {
+        if (!AUTOMATIC.has(name)) this.idleMs = 0;
+        if (this.paused && RESUMING.has(name)) this.resume();
+        // A link has its own playing flag.
+        if (name === 'openLink') this.paused = false;
+        return act(...all);
+      },
+    ];
+    return Object.fromEntries(Object.entries(actions).map(watched)) as Actions;
+  }
+
+  tick(elapsedMs: number): void {
+    const { playing, beat, lesson, led } = this.store.getState();
+    if (this.paused && playing) this.resume();
+    // The opening and lessons stop by themselves, and a presenter may talk for longer than this.
+    const unattended = playing && beat === null && lesson === null && !led;
+    this.idleMs = unattended ? this.idleMs + elapsedMs : 0;
+    if (this.idleMs < IDLE_PAUSE_MS) return;
+    this.paused = true;
+    this.store.setState({
+      playing: false,
+      notice: { key: 'idle', parameters: {}, action: 'play' },
+    });
+  }
+
+  private resume(): void {
+    this.paused = false;
+    const { notice } = this.store.getState();
+    this.store.setState({ playing: true, notice: notice?.key === 'idle' ? null : notice });
+  }
+}

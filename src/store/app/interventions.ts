@@ -1,0 +1,214 @@
+/** Applies the user's interventions to the run in order, and shows a notice for each result. */
+import type { StoreApi } from 'zustand/vanilla';
+import type { Change as Asked, InterventionRefusal, Replacement } from '../../engine/index.ts';
+import type { UntimedIntervention } from '../../worker/run/messages.ts';
+import { lastUndoGroup } from '../../worker/run/undo-group.ts';
+import { CHANGES, isWaiting, focusOf } from '../run/focus.ts';
+import { stormy } from '../run/fault-status.ts';
+import type { Director } from '../opening/director.ts';
+import { nothingNotice } from '../run/intervention-notices.ts';
+import type { ComparisonRuns } from '../compare/comparison-runs.ts';
+import type { Replays } from './replays.ts';
+import type { RunSession } from '../run/session.ts';
+import type { State } from '../state/state.ts';
+import type { SubmittedIntervention } from '../run/result-notices.ts';
+
+interface Parts {
+  readonly store: StoreApi<State>;
+  readonly session: RunSession;
+  readonly director: Director;
+  readonly replays: Replays;
+  /** The compared runs, or null if none were ever opened. */
+  readonly beside: () => ComparisonRuns | null;
+}
+
+const perMille = (where: number): number => Math.min(1000, Math.max(0, Math.round(where)));
+
+export class InterventionController {
+  private readonly parts: Parts;
+  /** The last intervention sent to the worker and not yet answered. */
+  private pending: SubmittedIntervention | null = null;
+
+  constructor(parts: Parts) {
+    this.parts = parts;
+  }
+
+  private get state(): State {
+    return this.parts.store.getState();
+  }
+
+  private patch(state: Partial<State>): void {
+    this.parts.store.setState(state);
+  }
+
+  /** Drops the pending intervention when another run is loaded. */
+  forget(): void {
+    this.pending = null;
+  }
+
+  refused(refusal: InterventionRefusal): void {
+    const { pending } = this;
+    const nothing = refusal.kind === 'changes-nothing';
+    if (
+      nothing &&
+      pending &&
+      this.parts.beside()?.tries(pending.hand, () => this.reportRefusal(refusal)) === true
+    )
+      return;
+    this.reportRefusal(refusal);
+  }
+
+  private reportRefusal(refusal: InterventionRefusal): void {
+    const { pending } = this;
+    this.pending = null;
+    if (refusal.kind === 'changes-nothing' && pending?.hand === null)
+      this.parts.session.say({ key: 'nothingBroken', parameters: this.storm() });
+    else if (refusal.kind === 'changes-nothing')
+      this.parts.session.say(nothingNotice(pending?.hand ?? null));
+    else this.parts.session.say({ key: refusal.kind, parameters: {} });
+  }
+
+  acted(): void {
+    const { pending } = this;
+    this.pending = null;
+    // A new intervention clears the redo stack.
+    const { changes } = this.state;
+    if (pending && changes.undone.length > 0) this.patch({ changes: { ...changes, undone: [] } });
+    if (!pending) return;
+    // Playback was paused only by seeking back; resume it so that the replicas can reconnect.
+    if (pending.inPast && (pending.hand === null || pending.hand.kind === 'heal'))
+      this.patch({ playing: true });
+    const { run, scenario } = this.state;
+    const storm = this.storm();
+    this.parts.replays.soon(({ interventionNotice }) => {
+      const notice = interventionNotice(pending, run.interventions, scenario, storm);
+      if (notice) this.parts.session.say(notice);
+    });
+  }
+
+  pay(client: string, amount: number): void {
+    const { director } = this.parts;
+    const kind = CHANGES[focusOf(this.state.scenario).kept];
+    if (!director.playing) {
+      if (kind) this.change(client, { kind, amount });
+    } else if (client === 'asha') director.event({ kind: 'pay' });
+  }
+
+  change(client: string, change: Asked | Replacement): void {
+    const key = this.keyOf(client);
+    if (key !== undefined) this.invoke(client, { kind: 'change', key, change });
+  }
+
+  check(client: string): void {
+    const key = this.keyOf(client);
+    if (key !== undefined) this.invoke(client, { kind: 'check', key });
+  }
+
+  act(intervention: UntimedIntervention): void {
+    if (this.parts.director.playing) return;
+    // Interventions made while the worker is busy are queued below, so none is lost.
+    if (this.parts.session.over) {
+      this.parts.session.sayFinished();
+      return;
+    }
+    if (this.parts.replays.busy) {
+      this.parts.replays.later(() => this.act(intervention));
+      return;
+    }
+    // Clear the old notice, whose Undo would now target this intervention, and the shared-link banner.
+    this.patch({ notice: null, sent: null });
+    if (this.parts.session.act([intervention])) this.pending = this.pendingOf(intervention);
+  }
+
+  private invoke(client: string, act: (UntimedIntervention & { kind: 'invoke' })['act']): void {
+    if (this.parts.director.playing) return;
+    const phone = this.state.slice.phones.find((candidate) => candidate.client === client);
+    const systems = this.parts.beside()?.waits(client) ?? '';
+    if (systems !== '' || (phone && isWaiting(phone))) {
+      this.parts.session.say({ key: 'busy', parameters: { client, systems } });
+      return;
+    }
+    this.act({ kind: 'invoke', client, act });
+    // Resume playback, or the request would never complete.
+    this.patch({ playing: true });
+  }
+
+  private keyOf(client: string): string | undefined {
+    return this.state.slice.phones.find((phone) => phone.client === client)?.key;
+  }
+
+  cut(fibres: readonly string[], where?: readonly number[]): void {
+    if (fibres.length === 0) return;
+    // Runs store only integers, so round the cut position to per mille.
+    const at = where?.length === fibres.length ? { where: where.map(perMille) } : {};
+    if (this.parts.director.playing) {
+      this.patch({ notice: null });
+      this.parts.director.event({ kind: 'cut', fibres, ...at });
+      return;
+    }
+    this.act({ kind: 'cut', fibres: [...fibres], ...at });
+  }
+
+  heal(fibres: readonly string[]): void {
+    if (this.parts.director.playing) this.parts.director.event({ kind: 'repair' });
+    else if (fibres.length > 0) this.act({ kind: 'heal', fibres: [...fibres] });
+  }
+
+  /** Repairs all faults as a single undo step. */
+  repairAll(): void {
+    if (this.parts.director.playing) {
+      this.parts.director.event({ kind: 'repair' });
+      return;
+    }
+    if (this.parts.session.over) {
+      this.parts.session.sayFinished();
+      return;
+    }
+    if (this.parts.replays.busy) {
+      this.parts.replays.later(() => this.repairAll());
+      return;
+    }
+    this.patch({ notice: null });
+    if (this.parts.session.mend()) this.pending = this.pendingOf(null);
+  }
+
+  private pendingOf(intervention: UntimedIntervention | null): SubmittedIntervention {
+    const { slice, playhead, frontier } = this.state;
+    return { hand: intervention, cuts: Object.keys(slice.cuts), inPast: playhead < frontier };
+  }
+
+  /** Notice parameter: whether a storm is active. Storms end by themselves and cannot be repaired. */
+  private storm(): { readonly storm: number } {
+    return { storm: stormy(this.state.slice) ? 1 : 0 };
+  }
+
+  undo(): void {
+    // No undo behind the end card, which has no text for it, except in presenter mode.
+    if (this.state.beat === 'end' && !this.state.led) return;
+    const { director, session, replays } = this.parts;
+    if (director.playing) director.event({ kind: 'undo' });
+    // Queue the undo while busy, unless a new run is loading: that is cancelled at once.
+    else if (replays.busy && !session.leaving) replays.later(() => this.undo());
+    else if (this.state.canUndo) replays.undo(() => this.undoIntervention());
+  }
+
+  private undoIntervention(): void {
+    const last = lastUndoGroup(this.state.run.interventions);
+    if (last.length === 0) return;
+    this.parts.session.undo();
+    this.parts.replays.soon(({ undoneNotice }) => this.parts.session.say(undoneNotice(last)));
+  }
+
+  redo(): void {
+    const { director, session, replays } = this.parts;
+    if (replays.busy && !director.playing) {
+      // Wait, because the undo to be redone may still be in flight.
+      replays.later(() => this.redo());
+      return;
+    }
+    const { canRedo, notice } = this.state;
+    if (director.playing || !canRedo) return;
+    replays.redo(() => session.redo());
+    if (notice?.key === 'undone') this.patch({ notice: null });
+  }
+}

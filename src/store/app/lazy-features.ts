@@ -1,0 +1,29 @@
+/**
+ * Features that free play needs but the opening does not: links, files, tuning and schema validation. Loaded on
+ * first interaction, or immediately when a link is opened.
+ */
+import { LIMITS, resolveScenario } from '../../engine/index.ts';
+import type { Run } from '../../engine/index.ts';
+
+export {
+  openFragment,
+  openSavedRun,
+  openText,
+  openTextFile,
+  replayNotice,
+  runFileText,
+} from '../persistence/documents.ts';
+export { stepBack, stepBackTo, stepForth } from '../state/changes.ts';
+export { createPrefetcher } from '../compare/prefetch.ts';
+export { ComparisonRuns } from '../compare/comparison-runs.ts';
+export { changeUndone, interventionNotice, undoneNotice } from '../run/result-notices.ts';
+export { TimeMachine } from './time-machine.ts';
+export { offerOf, playbackStart, withLinkBranches } from '../persistence/sharing.ts';
+export { switched, tuned } from '../run/tuning.ts';
+
+/** True if the run is valid and within the limits. */
+export function isRunnable(run: Run): boolean {
+  return run.settings.length <= LIMITS.settings && resolveScenario(run).ok;
+}
+
+export type LazyFeatures = typeof import('./lazy-features.ts');

@@ -1,0 +1,18 @@
+/** A module that the opening does not need, loaded once on first use or first interaction. */
+export interface LazyModule<T> {
+  /** The module, or null if it is not loaded yet. */
+  readonly now: () => T | null;
+  /** Loads the module. A failed load is retried on the next call. */
+  readonly load: () => Promise<T>;
+}
+
+export function lazyModule<T>(fetch: () => Promise<T>): LazyModule<T> {
+  let loaded: T | null = null;
+  return {
+    now: () => loaded,
+    load: async () => {
+      loaded ??= await fetch();
+      return loaded;
+    },
+  };
+}

@@ -1,0 +1,19 @@
+/** The `travel` action. Lazy-loads and creates the time machine on first use. */
+import type { StoreApi } from 'zustand/vanilla';
+import type { RunSession } from '../run/session.ts';
+import type { Actions, State } from '../state/state.ts';
+import type { Replays } from './replays.ts';
+import type { TimeMachine } from './time-machine.ts';
+
+export function lazyTravel(
+  store: StoreApi<State>,
+  session: RunSession,
+  replays: Replays,
+): Actions['travel'] {
+  let timeMachine: TimeMachine | undefined;
+  return (trip) =>
+    replays.soon((features) => {
+      timeMachine ??= new features.TimeMachine({ store, session, replays });
+      timeMachine.go(trip);
+    });
+}

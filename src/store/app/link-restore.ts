@@ -1,0 +1,83 @@
+/** Tracks an opened link until its playhead is reached, then shows any notice about it. */
+import type { StoreApi } from 'zustand/vanilla';
+import type { Run } from '../../engine/index.ts';
+import type { LinkContent } from '../../share/link.ts';
+import { preferredLanguage } from '../persistence/browser-language.ts';
+import { CURTAIN } from '../run/first-run.ts';
+import type { RunSession } from '../run/session.ts';
+import type { State } from '../state/state.ts';
+import { SkippedRequests } from './skipped-requests.ts';
+import type { LazyFeatures } from './lazy-features.ts';
+
+export class LinkRestore {
+  private readonly store: StoreApi<State>;
+  private readonly session: RunSession;
+  private readonly features: () => LazyFeatures | null;
+  private readonly skipped: SkippedRequests;
+  /** The link being opened and the run created from it. */
+  private pending: { readonly link: LinkContent; readonly run: Run } | null = null;
+  /** True if the pending link restores the user's own position after a reload. */
+  private isReload = false;
+
+  constructor(store: StoreApi<State>, session: RunSession, features: () => LazyFeatures | null) {
+    this.store = store;
+    this.session = session;
+    this.features = features;
+    this.skipped = new SkippedRequests(store);
+  }
+
+  expect(link: LinkContent, run: Run): void {
+    this.pending = { link, run };
+    this.isReload = false;
+    this.skipped.expect();
+    this.session.lookAt(link.shown);
+  }
+
+  /** Marks the pending link as a restored session, so that a notice says so on arrival. */
+  markRestored(): void {
+    this.isReload = true;
+  }
+
+  /** Marks the link as someone else's. Its banner shows until the user plays it or closes the banner. */
+  markShared(): void {
+    this.store.setState({ sent: this.pending?.run ?? null });
+  }
+
+  /** Prefers the browser's languages to the link's. Embeds pass none, so the author's language is used. */
+  applyLanguage(languages: readonly string[]): void {
+    const language = preferredLanguage(languages) ?? this.pending?.link.language;
+    if (language) this.store.setState({ language });
+  }
+
+  playSent(play: boolean): void {
+    const { store, session } = this;
+    if (play) session.seek(this.features()?.playbackStart(store.getState()) ?? CURTAIN);
+    store.setState({ sent: null, ...(play && { playing: true }) });
+  }
+
+  /** Abandons the pending link when another run is requested. */
+  forget(): void {
+    this.pending = null;
+    this.skipped.forget();
+  }
+
+  /**
+   * Once the link's playhead is reached, warns if the run differs from the sender's, and resumes if the link
+   * autoplays.
+   */
+  check(): void {
+    const { store, session, pending } = this;
+    // While loading, the summary still describes the previous run.
+    if (!session.busy) this.skipped.check();
+    if (!pending || !session.settled) return;
+    const { link, run } = pending;
+    this.pending = null;
+    const state = store.getState();
+    // Skip the comparison if the user seeked or changed the run meanwhile.
+    const sent = state.run === run && session.playhead === link.playhead;
+    const notice = sent && this.features()?.replayNotice(link, state);
+    if (notice) session.say(notice);
+    else if (sent && this.isReload) session.say({ key: 'restored', parameters: {} });
+    if (link.playing) store.setState({ playing: true });
+  }
+}

@@ -1,0 +1,39 @@
+/** The app's dependencies on its environment. */
+import type { OpenChannel } from '../../worker/run/channel.ts';
+import type { Device } from '../compare/power-budget.ts';
+import type { LazyModule } from './lazy-module.ts';
+import type { Playground } from '../state/destinations.ts';
+import type { Storage } from '../state/storage.ts';
+import type { State } from '../state/state.ts';
+import type { LazyFeatures } from './lazy-features.ts';
+
+export interface AppPorts {
+  readonly openLine: OpenChannel;
+  /** Storage shared by all tabs. */
+  readonly storage: Storage;
+  /** Per-tab storage that survives a reload. */
+  readonly tab: Storage;
+  /** Calls `tick` on every animation frame with the elapsed ms. Returns a function that stops it. */
+  readonly everyFrame: (tick: (elapsedMs: number) => void) => () => void;
+  /** Reads the URL fragment (without '#') and replaces it without adding a history entry. */
+  readonly address: {
+    readonly read: () => string;
+    readonly write: (fragment: string) => void;
+    /** Starts a new history entry, so that Back returns to the current run. */
+    readonly turn?: () => void;
+  };
+  readonly reducedMotion: boolean;
+  /** The browser's preferred languages, best first. */
+  readonly languages?: readonly string[];
+  /** True after a reload, when the URL holds the user's own run rather than a shared link. */
+  readonly reloaded?: boolean;
+  /** True if embedded in another page. Embedded pages start in free play. */
+  readonly embedded: boolean;
+  /** A panel named in the URL. The page opens it and starts in free play. */
+  readonly panel?: State['panel'];
+  /** A playground map named in the URL. Without a linked run, the page starts fresh on that map. */
+  readonly playground?: Playground | null;
+  /** Device information. Without it, other modes are neither prefetched nor drawn. */
+  readonly device?: Device;
+  readonly workshop: LazyModule<LazyFeatures>;
+}

@@ -1,0 +1,28 @@
+import type { PreferenceActions, Preferences } from '../state/state.ts';
+
+interface ChoicePorts {
+  /** Updates preferences and saves them immediately. */
+  readonly choose: (choice: Partial<Preferences>) => void;
+  /** Signals that the displayed text has changed language. */
+  readonly reread: () => void;
+  readonly wishMotion: (reduced: boolean) => void;
+}
+
+/** Actions for user preferences, which are independent of the run. */
+export const preferenceActions = ({
+  choose,
+  reread,
+  wishMotion,
+}: ChoicePorts): PreferenceActions => ({
+  setLanguage: (language) => {
+    choose({ language });
+    reread();
+  },
+  reread,
+  setTheme: (theme) => choose({ theme }),
+  setSound: (sound) => choose({ sound }),
+  setSingleKeys: (singleKeys) => choose({ singleKeys }),
+  setShowOtherMode: (showOtherMode) => choose({ showOtherMode }),
+  setUsed: (used) => choose({ used }),
+  setReducedMotion: wishMotion,
+});

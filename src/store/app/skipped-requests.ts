@@ -1,0 +1,36 @@
+/** Notifies the user of requests that were never sent, as the playhead passes them. */
+import type { StoreApi } from 'zustand/vanilla';
+import type { State } from '../state/state.ts';
+
+export class SkippedRequests {
+  private readonly store: StoreApi<State>;
+  /** Number of skipped requests reported so far. Null if the run did not come from a file or link. */
+  private reported: number | null = null;
+
+  constructor(store: StoreApi<State>) {
+    this.store = store;
+  }
+
+  /** Starts tracking after a file or link is opened. */
+  expect(): void {
+    this.reported = 0;
+  }
+
+  forget(): void {
+    this.reported = null;
+  }
+
+  check(): void {
+    if (this.reported === null) return;
+    const { slice, notice, lesson } = this.store.getState();
+    const { skipped } = slice;
+    const count = skipped?.count ?? 0;
+    // The count drops after seeking back or switching runs.
+    this.reported = Math.min(this.reported, count);
+    if (!skipped || count === this.reported || lesson) return;
+    // Do not replace an unrelated notice.
+    if (notice && notice.key !== 'skipped') return;
+    this.reported = count;
+    this.store.setState({ notice: { key: 'skipped', parameters: skipped } });
+  }
+}

@@ -1,0 +1,21 @@
+/** Initial and user-selected traffic levels for the playground. */
+import type { Run } from '../../engine/index.ts';
+import { readTrafficOff, writeTraffic } from '../persistence/saved.ts';
+import { OPENING_SEED } from '../run/first-run.ts';
+import { blankRun } from '../run/initial.ts';
+import { trafficChanges, withLightTraffic } from '../run/traffic.ts';
+import { isPlayground } from '../state/destinations.ts';
+import type { TrafficLevel } from '../state/state.ts';
+import type { Storage } from '../state/storage.ts';
+import type { Replays } from './replays.ts';
+
+/** A fresh run of a built-in scenario, with light traffic unless that was switched off in this tab. */
+export function playgroundRun(scenario: string, tab: Storage): Run {
+  const run = blankRun(scenario, OPENING_SEED);
+  return readTrafficOff(tab) ? run : withLightTraffic(run);
+}
+
+export function chooseTraffic(level: TrafficLevel, run: Run, replays: Replays, tab: Storage): void {
+  if (isPlayground(run)) writeTraffic(tab, level);
+  replays.tune(trafficChanges(run, level), undefined, false);
+}

@@ -1,0 +1,75 @@
+/** Two-way sync between the current page and the browser's URL and history. */
+import type { App } from '../state/app.ts';
+import { PAGES, PLAYGROUNDS, isPage, pageIn } from '../state/destinations.ts';
+import type { PagePanel } from '../state/destinations.ts';
+import type { AppPorts } from './ports.ts';
+import { syncHistoryEntry, replaceEntryUrl, pushRunEntry, visitPage } from './browser-history.ts';
+
+const NAMES: ReadonlySet<string> = new Set([
+  ...Object.values(PAGES),
+  ...Object.values(PLAYGROUNDS),
+]);
+
+const fragmentNow = (): string => location.hash.slice(1);
+
+/** The current URL with `page` in its query. Unrelated parameters are preserved verbatim. */
+function urlOf(page: PagePanel | null, fragment = fragmentNow()): string {
+  const address = new URL(location.href);
+  const parts = address.search.slice(1).split('&');
+  const others = parts.filter((part) => part !== '' && !NAMES.has(part.replace(/=.*/s, '')));
+  // Keep the page parameter's value, such as the glossary entry.
+  const own = page && (parts.find((part) => part.startsWith(`${PAGES[page]}=`)) ?? PAGES[page]);
+  address.search = [...others, ...(own ? [own] : [])].join('&');
+  address.hash = fragment;
+  return address.href;
+}
+
+/** The app's access to the URL. When embedded it adds no history entries, since Back belongs to the host page. */
+export function addressPort(app: () => App, embedded: boolean): AppPorts['address'] {
+  return {
+    read: fragmentNow,
+    write: (fragment) => {
+      const page = embedded ? null : pageIn(location.search);
+      replaceEntryUrl(urlOf(page, fragment));
+    },
+    turn: () => {
+      app().save();
+      const opening = app().store.getState().beat !== null;
+      // Add no entry for a run too large for a link, which could not be restored.
+      if (!embedded && (opening || fragmentNow() !== '')) pushRunEntry(urlOf(null), opening);
+    },
+  };
+}
+
+/** Syncs pages and runs with browser history. `ready` runs its callback once links can be opened. */
+export function followHistory(app: App, ready: (then: () => void) => void): void {
+  const { store, actions } = app;
+  let restoring = false;
+  store.subscribe(({ panel, embedded }, before) => {
+    if (restoring || embedded || panel === before.panel) return;
+    // Panels that are not pages open as overlays and leave the URL unchanged.
+    if (panel !== null && !isPage(panel)) return;
+    if (panel !== pageIn(location.search)) visitPage(urlOf(panel));
+  });
+  const restore = (run: () => void, page: PagePanel | null): void => {
+    restoring = true;
+    run();
+    actions.openPanel(page);
+    restoring = false;
+  };
+  const reopen = (fragment: string, isFollowed: boolean): void => {
+    actions.openLink(fragment);
+    // Show the shared-link banner only for a followed link, not when navigating back to the user's own run.
+    if (!isFollowed) actions.playSent(false);
+  };
+  // popstate fires at once, even for a followed link, so no autosave can overwrite the new URL first.
+  window.addEventListener('popstate', () => {
+    const [changed, page, fragment] = [syncHistoryEntry(), pageIn(location.search), fragmentNow()];
+    // The entry's URL has an outdated playhead, so rewrite it.
+    if (changed === 'nothing') app.save();
+    else if (changed === 'page') restore(app.save, page);
+    else if (changed === 'opening') restore(actions.startOpening, page);
+    else if (fragment === '') restore(actions.skipOpening, page);
+    else ready(() => restore(() => reopen(fragment, changed === 'link'), page));
+  });
+}

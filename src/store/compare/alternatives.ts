@@ -1,0 +1,72 @@
+/** The runs that would result from selecting each other mode. */
+import { MODES, isSameExceptInterventions, resolveScenario } from '../../engine/index.ts';
+import type { Mode, Run, Scenario } from '../../engine/index.ts';
+import { focusOf, withFocus } from '../run/focus.ts';
+import type { Focus } from '../run/focus.ts';
+import { unswitched } from '../run/main-service.ts';
+import { switched } from '../run/tuning.ts';
+import type { Switched } from '../state/state.ts';
+
+export interface Alternative {
+  readonly mode: Mode;
+  readonly run: Run;
+}
+
+/** The current run, plus the other state that affects the result of a mode change. */
+export interface AlternativesOrigin extends Switched {
+  /** The user's focus, or null to use the scenario's default. */
+  readonly shown: Scenario['shown'] | null;
+  /** The mode in force after a mid-run switch, or null if there was none. */
+  readonly switchedTo: Mode | null;
+}
+
+/** The focused service, or null if the run is invalid. */
+function serviceOf(run: Run, shown: AlternativesOrigin['shown']): Focus | null {
+  const resolved = resolveScenario(run);
+  return resolved.ok ? focusOf(withFocus(resolved.value, shown)) : null;
+}
+
+/** The current run under each other mode. Computed lazily, since validating a run takes milliseconds. */
+export class Alternatives {
+  private origin: AlternativesOrigin;
+  /** The other modes, comparison mode first. Empty on a system page, which has no mode toggle. */
+  private readonly modes: readonly Mode[];
+  private readonly known = new Map<number, Alternative | null>();
+
+  constructor(origin: AlternativesOrigin) {
+    this.origin = origin;
+    const service = serviceOf(origin.run, origin.shown);
+    const now = origin.switchedTo ?? service?.settings.mode;
+    this.modes =
+      service && !service.isFlow && !service.hasFrontServices
+        ? MODES.filter((mode) => mode !== now)
+        : [];
+  }
+
+  /** Alternatives for `origin`. Updates and reuses this instance if only the interventions differ. */
+  of(origin: AlternativesOrigin): Alternatives {
+    const { run, parked, shown, switchedTo } = this.origin;
+    if (origin.parked !== parked || origin.shown !== shown || origin.switchedTo !== switchedTo)
+      return new Alternatives(origin);
+    if (origin.run === run) return this;
+    if (!isSameExceptInterventions(origin.run, run)) return new Alternatives(origin);
+    this.origin = origin;
+    const { interventions } = unswitched(origin.run);
+    for (const [rank, one] of this.known)
+      this.known.set(rank, one && { mode: one.mode, run: { ...one.run, interventions } });
+    return this;
+  }
+
+  /** Rank 0 is AP if the current mode is CP, and CP otherwise. Returns null if the system cannot run in that mode. */
+  at(rank: number): Alternative | null {
+    if (!this.known.has(rank)) this.known.set(rank, this.under(this.modes[rank]));
+    return this.known.get(rank) ?? null;
+  }
+
+  private under(mode: Mode | undefined): Alternative | null {
+    if (!mode) return null;
+    const { parked, shown } = this.origin;
+    const { run } = switched(this.origin.run, mode, parked, shown ?? undefined);
+    return serviceOf(run, shown)?.settings.mode === mode ? { mode, run } : null;
+  }
+}

@@ -1,0 +1,31 @@
+/** Placeholder state for a run whose worker has not replied yet: its mode and settings, with no operations. */
+import { resolveScenario } from '../../engine/index.ts';
+import type { Micros, Run, Scenario } from '../../engine/index.ts';
+import { mainService } from '../../worker/run/groups.ts';
+import { initialSummary } from '../run/initial.ts';
+import { mainServiceOf } from '../run/main-service.ts';
+import type { State } from '../state/state.ts';
+
+/** The mode that an intervention has switched to by `playhead`, or null if it is still the original. */
+function switchedModeAt(run: Run, scenario: Scenario, playhead: Micros): State['mode'] | null {
+  const { id, settings } = mainServiceOf(scenario);
+  const interventions = [...scenario.timeline, ...run.interventions]
+    .filter(({ at }) => at <= playhead)
+    .sort((a, b) => a.at - b.at);
+  const last = interventions.findLast(
+    (intervention) => intervention.kind === 'switch' && intervention.service === id,
+  );
+  return last?.kind === 'switch' && last.mode !== settings.mode ? last.mode : null;
+}
+
+/** `fallback` is the scenario to use if the run does not resolve. */
+export function atRest(
+  run: Run,
+  fallback: Scenario,
+  playhead: Micros,
+): Pick<State, 'scenario' | 'mode' | 'slice'> {
+  const resolved = resolveScenario(run);
+  const scenario = resolved.ok ? resolved.value : fallback;
+  const slice = { ...initialSummary(scenario), switched: switchedModeAt(run, scenario, playhead) };
+  return { scenario, mode: mainService(scenario).mode, slice };
+}

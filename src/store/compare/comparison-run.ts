@@ -1,0 +1,279 @@
+/**
+ * A compared run, exposed as its own App for the components that render it. It has no playhead of its own and
+ * always follows the main run's.
+ */
+import { createStore } from 'zustand/vanilla';
+import type { StoreApi } from 'zustand/vanilla';
+import { isSameExceptInterventions, isSameRun } from '../../engine/index.ts';
+import type { Micros, Run } from '../../engine/index.ts';
+import type { OpenChannel } from '../../worker/run/channel.ts';
+import { mainService } from '../../worker/run/groups.ts';
+import type {
+  Acted,
+  UntimedIntervention,
+  Outlook,
+  RunCheckpoint,
+} from '../../worker/run/messages.ts';
+import type { App } from '../state/app.ts';
+import { atRest } from './at-rest.ts';
+import { RunView } from '../run/run-view.ts';
+import { WantedReadings } from '../run/wanted-readings.ts';
+import type { Actions, State, Switched, TimelineResults } from '../state/state.ts';
+
+/** State fields that each run has separately; the rest mirror the main store. */
+const OWN = [
+  'run',
+  'scenario',
+  'mode',
+  'slice',
+  'parked',
+  'replaying',
+  'reached',
+  'replayed',
+  'branches',
+  'panel',
+  'listed',
+  'feed',
+  'inside',
+  'inspected',
+  'moment',
+  'trouble',
+] as const satisfies readonly (keyof State)[];
+
+type Own = Pick<State, (typeof OWN)[number]>;
+
+const NOTHING_MEASURED: Pick<TimelineResults, 'readings' | 'cases'> = { readings: null, cases: {} };
+
+/** A seek that takes longer than this shows a progress indicator. */
+const SLOW_SEEK_MS = 300;
+
+function ownOf(state: State): Own {
+  return Object.fromEntries(OWN.map((key) => [key, state[key]])) as Own;
+}
+
+export interface ComparisonRunPorts {
+  /** The main application. */
+  readonly page: App;
+  readonly openLine: OpenChannel;
+  readonly playhead: () => Micros;
+  readonly actionsOf: (compared: ComparisonRun) => Actions;
+}
+
+export class ComparisonRun implements App {
+  readonly store: StoreApi<State>;
+  readonly actions: Actions;
+  readonly storage: App['storage'];
+  readonly start = (): void => undefined;
+  readonly save: () => void;
+  private readonly ports: ComparisonRunPorts;
+  private readonly view: RunView;
+  readonly wanted = new WantedReadings();
+  private measured = NOTHING_MEASURED;
+  /** Time of the last frame shown for the current run; -1 if none yet. */
+  private shownAt: Micros = -1;
+  private seekMs = 0;
+  /** True if the run crashed. It then does nothing until it is replaced. */
+  failed = false;
+  /** Callback for the result of the pending intervention. */
+  private answer: ((tape: RunCheckpoint | null) => void) | null = null;
+
+  constructor(ports: ComparisonRunPorts, { run, parked }: Switched) {
+    const { page } = ports;
+    this.ports = ports;
+    this.storage = page.storage;
+    this.save = page.save;
+    const closed = { panel: null, feed: null, inside: null, moment: null, branches: [] };
+    const here = page.store.getState();
+    this.store = createStore<State>(() => ({
+      ...here,
+      ...closed,
+      ...this.initialState(run),
+      parked,
+    }));
+    this.actions = ports.actionsOf(this);
+    this.view = new RunView(ports.openLine, {
+      onLoaded: (scenario) => this.view.hear({ scenario, mode: mainService(scenario).mode }),
+      onFrame: (frame, ended) => {
+        this.shownAt = frame.time;
+        this.seekMs = 0;
+        this.view.frames.latest = frame;
+        // Publish the new run's state together with its first frame.
+        if (ended) this.publish(ended.held);
+        this.view.frames.notify(frame);
+        this.measure();
+      },
+      // Only the main run is queried about its history and branches.
+      onFound: (found) => {
+        if (found.kind !== 'readings') return;
+        this.measured = { readings: found.values, cases: found.cases };
+        this.publish();
+      },
+      onActed: (acted) => this.hearActed(acted),
+      onReplaced: () => this.onWorkerReplaced(),
+      onRunFailed: (detail) => this.fail('runFailed', detail),
+      onTrouble: (key, detail) => this.fail(key, detail),
+    });
+    this.view.client.lookAt(here.scenario.shown ?? null);
+    this.view.lead(null, true);
+    this.view.client.load(this.checkpointOf(run));
+    this.store.subscribe(({ panel }, before) => {
+      if (panel === before.panel) return;
+      // Panel data arrives with frames, so request the current frame again.
+      this.view.client.attend({ feed: panel === 'feed', inside: panel === 'inspector' });
+      this.view.settledAt = -1;
+      this.store.setState({ feed: null, inside: null });
+    });
+  }
+
+  get outlook(): Outlook | null {
+    return this.view.outlook;
+  }
+
+  get run(): Run {
+    return this.store.getState().run;
+  }
+
+  readonly frame: App['frame'] = () => this.view.frames.latest;
+  readonly onFrame: App['onFrame'] = (listener) => this.view.frames.on(listener);
+  readonly lanes: App['lanes'] = () => [];
+
+  /** True if the run has not reached the playhead or has pending interventions. */
+  get behind(): boolean {
+    return !this.failed && (this.shownAt !== this.ports.playhead() || this.view.client.acting);
+  }
+
+  /** True while an intervention tried on this run awaits its result. */
+  get asked(): boolean {
+    return this.answer !== null;
+  }
+
+  /** Replaces the run at the same playhead. If only interventions differ, replays from the first difference. */
+  show({ run, parked }: Switched): void {
+    this.answer = null;
+    const { tape } = this.view.client;
+    const playhead = this.ports.playhead();
+    this.invalidate();
+    if (tape && !this.failed && isSameExceptInterventions(tape.run, run)) {
+      this.view.client.adopt(playhead, run.interventions);
+      this.store.setState({ run, parked, trouble: null });
+    } else {
+      this.measured = NOTHING_MEASURED;
+      this.view.lead(null, true);
+      this.failed = false;
+      this.view.client.load(this.checkpointOf(run));
+      this.store.setState({ ...this.initialState(run), parked });
+    }
+  }
+
+  /** Initial state with the correct scenario and mode; results are still to be simulated. */
+  private initialState(run: Run): Partial<State> {
+    const { ports } = this;
+    const { scenario } = ports.page.store.getState();
+    const known = atRest(run, scenario, ports.playhead());
+    return {
+      ...known,
+      run,
+      replaying: 'blank',
+      reached: 0,
+      replayed: null,
+      trouble: null,
+      travels: null,
+    };
+  }
+
+  /**
+   * Applies an intervention, or repairs all faults if it is null. `onResult` gets the new checkpoint, or null if
+   * nothing changed.
+   */
+  act(
+    intervention: UntimedIntervention | null,
+    onResult: (tape: RunCheckpoint | null) => void,
+  ): void {
+    const playhead = this.ports.playhead();
+    this.answer = onResult;
+    if (intervention) this.view.client.act(playhead, [intervention]);
+    else this.view.client.revise('mend', playhead);
+  }
+
+  /** The worker was replaced, so replay up to the playhead. */
+  private onWorkerReplaced(): void {
+    this.shownAt = -1;
+    this.answer = null;
+    // The checkpoint lacks any change that the old worker had not acknowledged, so reload the run.
+    const { tape } = this.view.client;
+    if (tape && !isSameRun(tape.run, this.run)) this.view.client.load(this.checkpointOf(this.run));
+    this.ports.page.store.setState({ notice: { key: 'workerReplaced', parameters: {} } });
+  }
+
+  /** Call once per animation frame to follow the playhead. */
+  tick(elapsedMs: number): void {
+    if (this.failed) return;
+    const playhead = this.ports.playhead();
+    this.view.client.watch(elapsedMs);
+    this.seekMs += elapsedMs;
+    if (this.view.settledAt !== playhead || this.behind) this.view.client.ask(playhead, true);
+    else this.seekMs = 0;
+    if (!this.behind) this.measure();
+  }
+
+  /** Asks for the wanted readings at the moment that is shown, if they are due. */
+  private measure(): void {
+    const study = this.wanted.due({ ...this.ports.page.store.getState(), playhead: this.shownAt });
+    if (study) this.view.client.study(study);
+  }
+
+  /** Updates this store from the run and the main store. Results of a new run are held until its first frame. */
+  publish(held: Partial<State> = {}): void {
+    const { seekMs, store, view } = this;
+    const page = this.ports.page.store.getState();
+    const before = ownOf(store.getState());
+    // True unless the user is viewing an earlier moment and has not yet returned.
+    const back = page.cameFrom === null || page.playhead >= page.cameFrom;
+    const replaying = seekMs < SLOW_SEEK_MS ? null : 'slow';
+    const blank = view.way !== null && before.replaying === 'blank';
+    store.setState({
+      ...page,
+      ...before,
+      ...held,
+      ...view.takeNews(),
+      travels: page.travels && { ...page.travels, ...this.measured },
+      moment: back ? null : before.moment,
+      reached: view.reached,
+      replaying: blank ? 'blank' : replaying,
+    });
+  }
+
+  readonly stop = (): void => this.view.client.close();
+
+  private checkpointOf(run: Run) {
+    const playhead = this.ports.playhead();
+    return { run, playhead, frontier: playhead, branches: [], undone: [] };
+  }
+
+  /** Marks the shown frame as stale after the run was replaced or changed. */
+  private invalidate(): void {
+    this.shownAt = -1;
+    this.wanted.forget();
+    this.view.forget();
+  }
+
+  private hearActed({ refusal, tape }: Acted): void {
+    if (!refusal) {
+      this.invalidate();
+      this.store.setState({ run: tape.run });
+    }
+    this.resolveAnswer(refusal ? null : tape);
+  }
+
+  private resolveAnswer(tape: RunCheckpoint | null): void {
+    const { answer } = this;
+    this.answer = null;
+    answer?.(tape);
+  }
+
+  private fail(key: string, detail: string): void {
+    this.failed = true;
+    this.store.setState({ trouble: { key, parameters: { detail } }, replaying: null });
+    this.resolveAnswer(null);
+  }
+}

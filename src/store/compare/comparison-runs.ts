@@ -1,0 +1,250 @@
+/**
+ * Manages the runs compared side by side with the main run. They share one playhead, which waits for the slowest,
+ * and an intervention applies to all or none. Each is simulated independently, exactly as it would be alone.
+ */
+import { isSameRun } from '../../engine/index.ts';
+import type { Micros, Run } from '../../engine/index.ts';
+import type { OpenChannel } from '../../worker/run/channel.ts';
+import type { UntimedIntervention, Outlook } from '../../worker/run/messages.ts';
+import type { App } from '../state/app.ts';
+import { COMPARED_MAX } from '../../share/others.ts';
+import { syncInterventions, syncComparedRun, hasSameScenario } from './sync-run.ts';
+import { ComparisonRun } from './comparison-run.ts';
+import { isOfOneRun } from '../state/panels.ts';
+import type { Limits } from '../run/session-ports.ts';
+import type { Actions, State, Switched } from '../state/state.ts';
+import { isWaiting } from '../run/focus.ts';
+import { switched, tuned } from '../run/tuning.ts';
+
+export interface ComparisonRunsPorts {
+  readonly page: App;
+  readonly openLine: OpenChannel;
+  readonly playhead: () => Micros;
+  /** Applies interventions made in a compared run to the main run. */
+  readonly adopt: (interventions: Run['interventions'], playhead: Micros) => void;
+  /** True if the run is valid and can be simulated. */
+  readonly runs: (run: Run) => boolean;
+}
+
+const earliest = (a: Micros | null, b: Micros | null): Micros | null =>
+  a !== null && b !== null ? Math.min(a, b) : (a ?? b);
+
+/** Combines two outlooks so that auto speed follows the run with the most to show. */
+export const combineOutlooks = (a: Outlook, b: Outlook): Outlook => ({
+  until: Math.min(a.until, b.until),
+  handOpen: a.handOpen || b.handOpen,
+  handMoves: a.handMoves || b.handMoves,
+  nextMoment: earliest(a.nextMoment, b.nextMoment),
+  nextHand: earliest(a.nextHand, b.nextHand),
+});
+
+export class ComparisonRuns {
+  private readonly ports: ComparisonRunsPorts;
+  private lanes: readonly ComparisonRun[] = [];
+
+  constructor(ports: ComparisonRunsPorts) {
+    this.ports = ports;
+    ports.page.store.subscribe((now, before) => {
+      if (this.lanes.length > 0) this.onPageChange(now, before);
+    });
+  }
+
+  get apps(): readonly App[] {
+    return this.lanes;
+  }
+
+  /** Sets the compared runs. Ignores runs whose scenario differs from the main run's. */
+  show(systems: readonly Switched[]): void {
+    const { page } = this.ports;
+    const here = page.store.getState();
+    const { engineRevision } = here.run;
+    const wanted = (here.beat === null ? systems : [])
+      .filter(({ run }) => hasSameScenario(run, here.run))
+      .slice(0, COMPARED_MAX)
+      .map(({ run, parked }) => ({ run: { ...run, engineRevision }, parked }));
+    const before = this.lanes;
+    for (const compared of before.slice(wanted.length)) compared.stop();
+    this.lanes = wanted.map((system, i) => {
+      const known = before[i];
+      if (known && !isSameRun(known.run, system.run)) known.show(system);
+      return known ?? this.open(system);
+    });
+    this.publishRuns();
+  }
+
+  /** Constraints that the compared runs put on the playhead. */
+  limits(): Partial<Limits> {
+    return {
+      behind: this.lanes.some((compared) => compared.behind),
+      ahead: (own) =>
+        this.lanes.reduce(
+          (all, { outlook }) => (outlook ? combineOutlooks(all, outlook) : all),
+          own,
+        ),
+    };
+  }
+
+  /** Call once per animation frame, after the main run has moved the playhead. */
+  tick(elapsedMs: number): void {
+    for (const compared of this.lanes) compared.tick(elapsedMs);
+  }
+
+  /**
+   * Space-separated 1-based numbers of the runs in which the client is still waiting, which blocks a new request
+   * in all of them. Ignores crashed runs. Empty if nothing is compared.
+   */
+  waits(client: string): string {
+    if (this.lanes.length === 0) return '';
+    const isOpen = ({ store }: App): boolean =>
+      store.getState().slice.phones.some((phone) => phone.client === client && isWaiting(phone));
+    const systems = [
+      this.ports.page,
+      ...this.lanes.map((compared) => (compared.failed ? null : compared)),
+    ];
+    return systems.flatMap((app, index) => (app && isOpen(app) ? [index + 1] : [])).join(' ');
+  }
+
+  /** True while an intervention is being tried on a compared run. */
+  get trying(): boolean {
+    return this.lanes.some((compared) => compared.asked);
+  }
+
+  /**
+   * Tries an intervention that was a no-op in the main run on the compared runs. If it changes any, it applies to
+   * all; otherwise calls `otherwise`. Returns false if it was not tried.
+   */
+  tries(intervention: UntimedIntervention | null, otherwise: () => void): boolean {
+    if (this.lanes.length === 0 || intervention?.kind === 'invoke') return false;
+    this.ask(0, intervention, otherwise);
+    return true;
+  }
+
+  close(): void {
+    for (const compared of this.lanes) compared.stop();
+    this.lanes = [];
+  }
+
+  private ask(
+    index: number,
+    intervention: UntimedIntervention | null,
+    otherwise: () => void,
+  ): void {
+    const compared = this.lanes[index];
+    if (!compared) {
+      otherwise();
+      return;
+    }
+    if (compared.failed) {
+      this.ask(index + 1, intervention, otherwise);
+      return;
+    }
+    const before = compared.run.interventions;
+    compared.act(intervention, (tape) => {
+      if (!tape) {
+        this.ask(index + 1, intervention, otherwise);
+        return;
+      }
+      const { run } = this.ports.page.store.getState();
+      const { playhead } = tape;
+      this.publishRuns();
+      this.ports.adopt(
+        syncInterventions(run.interventions, before, tape.run.interventions),
+        playhead,
+      );
+    });
+  }
+
+  private open(beginning: Switched): ComparisonRun {
+    const { page, openLine, playhead } = this.ports;
+    return new ComparisonRun(
+      { page, openLine, playhead, actionsOf: (compared) => this.actionsOf(compared) },
+      beginning,
+    );
+  }
+
+  private publishRuns(): void {
+    this.ports.page.store.setState({ lanes: this.lanes.map((compared) => compared.run) });
+  }
+
+  private onPageChange(now: State, before: State): void {
+    if (now.beat !== null || !hasSameScenario(now.run, before.run)) {
+      this.show([]);
+      return;
+    }
+    if (now.run !== before.run) this.follow(before.run, now.run);
+    for (const compared of this.lanes) {
+      // Only one panel is open at a time across all runs.
+      if (now.panel !== null && now.panel !== before.panel)
+        compared.store.setState({ panel: null });
+      compared.publish();
+    }
+  }
+
+  private follow(before: Run, now: Run): void {
+    let changed = false;
+    for (const compared of this.lanes) {
+      const { run, parked } = compared.store.getState();
+      const next = syncComparedRun(run, before, now);
+      if (isSameRun(next, run)) continue;
+      compared.show({ run: next, parked });
+      changed = true;
+    }
+    if (changed) this.publishRuns();
+  }
+
+  /** Actions for a compared run. Mode, settings and per-run panels are its own; the rest go to the main run. */
+  private actionsOf(compared: ComparisonRun): Actions {
+    const { actions } = this.ports.page;
+    const change = (next: Switched): void => {
+      if (!this.ports.runs(next.run)) {
+        this.ports.page.store.setState({ notice: { key: 'cannotTune', parameters: {} } });
+        return;
+      }
+      compared.show(next);
+      this.publishRuns();
+    };
+    const open = (panel: State['panel'], listed: readonly number[] = []): void => {
+      actions.openPanel(isOfOneRun(panel) ? null : panel, listed);
+      const own = isOfOneRun(panel) ? panel : null;
+      compared.store.setState({ panel: own, listed });
+    };
+    return {
+      ...actions,
+      // A locked shared link still allows choosing the modes to compare, but not tuning settings.
+      setMode: (mode) => {
+        const { run, parked, scenario } = compared.store.getState();
+        change(switched(run, mode, parked, scenario.shown));
+      },
+      tune: (changes, mode) => {
+        const { lock } = this.ports.page.store.getState();
+        if (lock === 'none') {
+          const state = compared.store.getState();
+          change(tuned(state, changes, mode, state.scenario.shown));
+        } else this.ports.page.store.setState({ notice: { key: 'locked', parameters: {} } });
+      },
+      openPanel: open,
+      travel: (trip) =>
+        trip.kind === 'readings' ? compared.wanted.change(trip) : actions.travel(trip),
+      cannotOpen: () => {
+        compared.store.setState({ panel: null });
+        actions.cannotOpen();
+      },
+      inspect: (inspected) => {
+        compared.store.setState({ inspected });
+        open('inspector');
+      },
+      /** Abandons a slow seek by removing this run from the comparison. */
+      giveUp: () => {
+        const others = this.lanes.filter((one) => one !== compared);
+        actions.compare(others.map(({ store }) => store.getState()));
+      },
+      leaveMoment: () => {
+        const { moment } = compared.store.getState();
+        const { cameFrom } = this.ports.page.store.getState();
+        compared.store.setState({ moment: null });
+        if (cameFrom !== null) actions.look(cameFrom);
+        if (moment?.resume === true) actions.play(true);
+      },
+    };
+  }
+}

@@ -1,0 +1,191 @@
+/**
+ * Simulates the current run under the other modes ahead of time, each in its own worker. The first also feeds the
+ * dashboard's dashed line (`State.otherMode`). Selecting a mode swaps its client with the current one, so the
+ * previous mode becomes the prefetched one.
+ */
+import type { StoreApi } from 'zustand/vanilla';
+import { isSameExceptInterventions } from '../../engine/index.ts';
+import type { Run } from '../../engine/index.ts';
+import type { OpenChannel } from '../../worker/run/channel.ts';
+import type { RunCheckpoint } from '../../worker/run/messages.ts';
+import { metricsOf } from '../../worker/run/metrics.ts';
+import type { RunSession } from '../run/session.ts';
+import type { State } from '../state/state.ts';
+import { Alternatives } from './alternatives.ts';
+import { PrefetchedRun } from './prefetched-run.ts';
+import { PowerBudget } from './power-budget.ts';
+import type { Device } from './power-budget.ts';
+
+/** Runs that replay faster than this are not prefetched, unless the dashboard draws them. */
+const WORTH_MS = 200;
+/** Approximate operations per batch sent to the main thread. Larger batches would delay a frame. */
+const PART_OPERATIONS = 2500;
+/** Frames left free after a swap: one to draw the new run and one to rasterize it. */
+const PAINT_FRAMES = 2;
+/** Delay before retrying a run whose code failed to download. */
+const RETRY_MS = 10_000;
+const SECOND = 1_000_000;
+
+/** Prefetch only for a single healthy run; compared runs need the CPU cores themselves. */
+const isOneRun = ({ beat, lanes, trouble }: State): boolean =>
+  beat === null && lanes.length === 0 && trouble === null;
+
+/** Hide the other mode during a lesson, where it would reveal the answer to a prediction. */
+const isDrawn = (state: State): boolean =>
+  state.showOtherMode && state.lesson === null && isOneRun(state);
+
+/** Whether the user is likely to change mode. When embedded, only after their first change. */
+const mayChoose = (state: State): boolean =>
+  state.lock === 'none' && (!state.embedded || state.changes.done.length > 0) && isOneRun(state);
+
+export class ModePrefetcher {
+  private readonly store: StoreApi<State>;
+  private readonly session: RunSession;
+  private readonly openLine: OpenChannel;
+  private readonly budget: PowerBudget;
+  private runs: PrefetchedRun[] = [];
+  private alternatives: Alternatives | null = null;
+  /** Recently failed alternatives, with the time left until each is retried. */
+  private failed: { readonly run: Run; retryMs: number }[] = [];
+  private paintFrames = 0;
+  private playhead = 0;
+
+  constructor(store: StoreApi<State>, session: RunSession, openLine: OpenChannel, device: Device) {
+    this.store = store;
+    this.session = session;
+    this.openLine = openLine;
+    this.budget = new PowerBudget(device);
+    session.prefetched = (tape) => this.swap(tape);
+    // Publish on every store change, so `otherMode` is never stale and causes no extra render.
+    store.subscribe(() => this.publish());
+  }
+
+  /** Call once per animation frame. True if the frame is reserved for painting a swapped-in run. */
+  paints(): boolean {
+    return this.paintFrames-- > 0;
+  }
+
+  /** Call once per animation frame. */
+  tick(elapsedMs: number): void {
+    const { playhead, leaving, tape } = this.session;
+    this.budget.frame(elapsedMs);
+    this.failed = this.failed.filter((one) => (one.retryMs -= elapsedMs) > 0);
+    for (const { client } of this.runs) client.watch(elapsedMs);
+    // Pause prefetching while the main run is loading.
+    if (tape && !leaving) this.work(elapsedMs);
+    if (playhead === this.playhead) this.publish();
+    this.playhead = playhead;
+  }
+
+  close(): void {
+    for (const { client } of this.runs) client.close();
+    this.runs = [];
+  }
+
+  private alternativesOf(run: Run): Alternatives {
+    const { parked, slice } = this.store.getState();
+    const { client, leaving } = this.session;
+    // While a new run is loading, `slice` still describes the previous one.
+    const switchedTo = leaving ? null : slice.switched;
+    const origin = { run, parked, shown: client.focus, switchedTo };
+    return (this.alternatives = this.alternatives?.of(origin) ?? new Alternatives(origin));
+  }
+
+  /** Assigns a worker to each alternative that the device can afford and advances it towards the playhead. */
+  private work(elapsedMs: number): void {
+    const { session, budget } = this;
+    const state = this.store.getState();
+    const { cost, focus: looked } = session.client;
+    const rate = (cost.operations * SECOND) / Math.max(SECOND, cost.until);
+    const stride = Math.ceil((PART_OPERATIONS * SECOND) / Math.max(1, rate));
+    const drawn = isDrawn(state) ? 1 : 0;
+    const ranks = Math.min(budget.affords(cost.operations, rate), mayChoose(state) ? 2 : drawn);
+    const wanted = Array.from({ length: ranks }, (_, rank) => rank).flatMap((rank) => {
+      const isNeeded = rank < drawn;
+      const mayStart = isNeeded || (cost.ms >= WORTH_MS && !budget.strained);
+      if (!mayStart && this.runs.length <= rank) return [];
+      const run = this.alternativesOf(state.run).at(rank)?.run;
+      return run && !this.hasFailed(run) ? [{ run, isNeeded, mayStart }] : [];
+    });
+    // Reuse workers that are no longer needed, since their code is already compiled.
+    const spare = this.runs.filter((one) => !wanted.some(({ run }) => one.hosts(run)));
+    const before = this.runs;
+    this.runs = [];
+    for (const { run, isNeeded, mayStart } of wanted) {
+      const one =
+        before.find((each) => each.hosts(run)) ??
+        (mayStart ? (spare.shift() ?? new PrefetchedRun(this.openLine)) : null);
+      if (!one) continue;
+      if (one.hasFailed || (one.trouble === 'died' && !isNeeded)) {
+        const retryMs = one.trouble === 'notFetched' ? RETRY_MS : Infinity;
+        if (one.hosts(run)) this.failed = [...this.failed.slice(-1), { run, retryMs }];
+        one.client.close();
+        continue;
+      }
+      one.trouble = null;
+      this.runs.push(one);
+      one.follow(run, looked);
+      if (isNeeded || !budget.strained) one.catchUp(session.playhead, stride, elapsedMs);
+    }
+    for (const { client } of spare) client.close();
+  }
+
+  private hasFailed(run: Run): boolean {
+    return this.failed.some((one) => isSameExceptInterventions(one.run, run));
+  }
+
+  private otherMode(state: State): State['otherMode'] {
+    const { tape, client } = this.session;
+    const other = tape && this.runs[0] && isDrawn(state) && this.alternativesOf(tape.run).at(0);
+    if (!other) return null;
+    const [slice] = this.runs.flatMap((one) => one.sliceOf(other.run, client.focus) ?? []);
+    return slice ? { mode: other.mode, metrics: metricsOf(slice) } : null;
+  }
+
+  private publish(): void {
+    const state = this.store.getState();
+    const otherMode = this.otherMode(state);
+    if (otherMode?.metrics !== state.otherMode?.metrics) this.store.setState({ otherMode });
+  }
+
+  /** The prefetched run whose worker should take over this checkpoint, or undefined if there is none. */
+  private hostOf(tape: RunCheckpoint, left: Run): PrefetchedRun | undefined {
+    const healthy = this.runs.filter(({ hasFailed }) => !hasFailed);
+    const host = healthy.find((one) => one.hosts(tape.run));
+    const last = healthy.at(-1);
+    if (host || !last || this.session.client.tapeBefore) return host;
+    // Not prefetched, but the outgoing run becomes the dashed line, so swapping saves replaying it.
+    const next = this.alternativesOf(tape.run).at(0);
+    if (!next || !isSameExceptInterventions(next.run, left)) return undefined;
+    last.follow(tape.run, this.session.client.focus);
+    return last;
+  }
+
+  /** Swaps in a prefetching client for this checkpoint. Returns false if none is suitable. */
+  private swap(tape: RunCheckpoint): boolean {
+    const { view } = this.session;
+    const shown = view.client;
+    const host = shown.tape && this.hostOf(tape, shown.tape.run);
+    if (!host) return false;
+    const { client } = host;
+    const snapshot = client.coversFramesOf(shown) ? host.pictureOf(tape.run, tape.playhead) : null;
+    client.takeOverFrom(shown, tape, snapshot !== null);
+    view.client = client;
+    host.adopt(shown, view.latest);
+    if (snapshot) {
+      // Apply synchronously, so that the page renders once instead of once per worker reply.
+      view.heard.onLoaded(snapshot.scenario);
+      view.heard.onSlice(snapshot.slice);
+      view.heard.onFrame(snapshot.frame, snapshot.outlook, true);
+      this.paintFrames = PAINT_FRAMES;
+    }
+    return true;
+  }
+}
+
+/** Returns undefined, disabling prefetching, if there is no device information. */
+export const createPrefetcher = (
+  store: StoreApi<State>,
+  session: RunSession,
+  { openLine, device }: { readonly openLine: OpenChannel; readonly device?: Device },
+): ModePrefetcher | undefined => device && new ModePrefetcher(store, session, openLine, device);

@@ -1,0 +1,141 @@
+/** An off-screen run that follows the playhead in its own worker. */
+import { isSameExceptInterventions, isSameRun, sameUntil } from '../../engine/index.ts';
+import type { Micros, Run, Scenario } from '../../engine/index.ts';
+import { EngineClient } from '../../worker/run/client.ts';
+import type { Frame } from '../../worker/run/frame.ts';
+import type { EngineListener } from '../../worker/run/listener.ts';
+import type { OpenChannel } from '../../worker/run/channel.ts';
+import type { RunFailure, Outlook } from '../../worker/run/messages.ts';
+import type { RunSummary } from '../../worker/run/slice-types.ts';
+import { countAhead } from '../run/meter-counts.ts';
+import type { SliceOfRun } from '../run/run-view.ts';
+
+/** Real-time interval for following a moving playhead. A worker sends five summaries per second. */
+const FOLLOW_MS = 215;
+
+/** Everything needed to render one moment of a run. */
+export interface PrefetchedSnapshot {
+  readonly scenario: Scenario;
+  readonly slice: RunSummary;
+  readonly frame: Frame;
+  readonly outlook: Outlook;
+}
+
+type Shown = Scenario['shown'] | null;
+
+const ignore = (): void => undefined;
+
+export class PrefetchedRun {
+  client: EngineClient;
+  /** `died` means the worker was replaced and restarts. Any other non-null value means the run failed. */
+  trouble: 'died' | RunFailure | null = null;
+  /** The run being followed. Null before `follow`, and just after a swap. */
+  private target: Run | null = null;
+  private latest: SliceOfRun | null = null;
+  private picture: Partial<PrefetchedSnapshot> = {};
+  /** Time of the last frame, and whether the matching summary has arrived. */
+  private reached = { time: 0, settled: false };
+  private playhead: Micros = 0;
+  /** True if the last frame requested was at the playhead. */
+  private isNear = false;
+  private sinceCaughtUpMs = Infinity;
+
+  private readonly heard: EngineListener = {
+    onLoaded: (scenario) => {
+      this.picture = { scenario };
+    },
+    onSlice: (slice) => {
+      if (!this.target) return;
+      this.picture = { ...this.picture, slice };
+      this.latest = { run: this.target, shown: this.client.focus, slice };
+      countAhead(slice);
+    },
+    onFrame: (frame, outlook, settled) => {
+      this.reached = { time: frame.time, settled: settled && this.target !== null };
+      this.picture = { ...this.picture, frame, outlook };
+      if (this.isNear) this.sinceCaughtUpMs = 0;
+    },
+    onReplaced: () => {
+      this.reached = { time: 0, settled: false };
+      this.trouble = 'died';
+    },
+    onRunFailed: (_, why) => (this.trouble = why),
+    onTrouble: () => (this.trouble = 'broke'),
+    onReached: ignore,
+    onFeed: ignore,
+    onInside: ignore,
+    onActed: ignore,
+    onFound: ignore,
+  };
+
+  constructor(openLine: OpenChannel) {
+    this.client = new EngineClient(openLine, this.heard);
+  }
+
+  get hasFailed(): boolean {
+    return this.trouble !== null && this.trouble !== 'died';
+  }
+
+  /** True if the worker has this run loaded, ignoring differences in interventions. */
+  hosts(run: Run): boolean {
+    const { tape } = this.client;
+    return tape !== null && isSameExceptInterventions(tape.run, run);
+  }
+
+  /** Switches to `run`, keeping the already simulated common prefix. Drops replies still in flight. */
+  follow(run: Run, shown: Shown): void {
+    const { client } = this;
+    if (run === this.target && shown === client.focus) return;
+    const isHosted = this.hosts(run);
+    const tape = { run, playhead: 0, frontier: 0, branches: [], undone: [] };
+    this.target = run;
+    this.reached = { time: isHosted ? this.reached.time : 0, settled: false };
+    this.sinceCaughtUpMs = Infinity;
+    client.focus = shown;
+    if (isHosted) client.retape(tape);
+    else client.load(tape);
+  }
+
+  /** Call once per animation frame. Requests the playhead's frame, advancing by at most `stride`. */
+  catchUp(playhead: Micros, stride: Micros, elapsedMs: number): void {
+    const { reached } = this;
+    const isMoving = playhead !== this.playhead;
+    this.playhead = playhead;
+    this.sinceCaughtUpMs += elapsedMs;
+    if (reached.settled && reached.time === playhead) return;
+    if (isMoving && playhead > reached.time && this.sinceCaughtUpMs < FOLLOW_MS) return;
+    const time = Math.min(playhead, reached.time + stride);
+    if (this.client.ask(time, true)) this.isNear = time === playhead;
+  }
+
+  /** The latest summary if it also holds for `run` (no earlier intervention differs), otherwise null. */
+  sliceOf(run: Run, shown: Shown): RunSummary | null {
+    const { latest } = this;
+    if (!latest || latest.shown !== shown) return null;
+    if (latest.run === run) return latest.slice;
+    const isSameSoFar =
+      isSameExceptInterventions(latest.run, run) &&
+      latest.slice.time <= sameUntil(latest.run.interventions, run.interventions);
+    return isSameSoFar ? latest.slice : null;
+  }
+
+  /** Returns null unless a complete snapshot of this run at this time is available. */
+  pictureOf(run: Run, time: Micros): PrefetchedSnapshot | null {
+    const { scenario, slice, frame, outlook } = this.picture;
+    const { reached, target } = this;
+    const isHere = reached.settled && reached.time === time && target && isSameRun(target, run);
+    return isHere && scenario && slice && frame && outlook
+      ? { scenario, slice, frame, outlook }
+      : null;
+  }
+
+  /** After a swap, takes over the client that was on screen, with its last summary. */
+  adopt(client: EngineClient, latest: SliceOfRun | null): void {
+    this.client = client;
+    this.trouble = client.hasFailed ? 'broke' : null;
+    this.target = null;
+    this.latest = latest;
+    this.picture = {};
+    this.reached = { time: latest?.slice.time ?? 0, settled: false };
+  }
+}

@@ -1,0 +1,66 @@
+/**
+ * Applies changes of the main run to a compared run. Interventions, topology, workload and seed are shared; the
+ * mode and service settings are per run.
+ */
+import { isSameRunPart } from '../../engine/index.ts';
+import type { Intervention, Run } from '../../engine/index.ts';
+
+type Settings = Run['settings'];
+
+/** Per-run settings: `asShipped` and all service settings except `serviceMicros`, which models hardware. */
+const isPerRunSetting = (path: string): boolean =>
+  /^(?:asShipped$|services\.[^.]+\.(?!serviceMicros$))/.test(path);
+
+const valueOf = (settings: Settings, path: string): unknown =>
+  settings.findLast((setting) => setting.path === path)?.value;
+
+/** Compares by value, because a run returned by the worker is a new object. */
+export const hasSameScenario = (a: Run, b: Run): boolean => isSameRunPart(a.scenario, b.scenario);
+
+/** Applies the main run's changes of shared settings to `own`. */
+function syncSettings(own: Settings, before: Settings, now: Settings): Settings {
+  const paths = new Set(
+    [...before, ...now]
+      .map(({ path }) => path)
+      .filter(
+        (path) =>
+          !isPerRunSetting(path) && !isSameRunPart(valueOf(before, path), valueOf(now, path)),
+      ),
+  );
+  if (paths.size === 0) return own;
+  return [
+    ...own.filter(({ path }) => !paths.has(path)),
+    ...now.filter(({ path }) => paths.has(path)),
+  ];
+}
+
+const without = (
+  acts: readonly Intervention[],
+  gone: readonly Intervention[],
+): readonly Intervention[] =>
+  acts.filter((intervention) => !gone.some((one) => isSameRunPart(intervention, one)));
+
+/**
+ * Applies the main run's added and removed interventions to `own`, keeping its other ones. As in the main run, a
+ * new intervention discards all later ones.
+ */
+export function syncInterventions(
+  own: readonly Intervention[],
+  before: readonly Intervention[],
+  now: readonly Intervention[],
+): Intervention[] {
+  const made = without(now, before);
+  const since = Math.min(...made.map(({ at }) => at));
+  const retained = without(own, without(before, now)).filter(({ at }) => at < since);
+  return [...retained, ...without(made, retained)].sort((a, b) => a.at - b.at);
+}
+
+/** The compared run `own` after the main run changed from `before` to `now`. */
+export function syncComparedRun(own: Run, before: Run, now: Run): Run {
+  return {
+    ...own,
+    seed: before.seed === now.seed ? own.seed : now.seed,
+    settings: syncSettings(own.settings, before.settings, now.settings),
+    interventions: syncInterventions(own.interventions, before.interventions, now.interventions),
+  };
+}

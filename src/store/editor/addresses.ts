@@ -1,0 +1,42 @@
+/** An address has the form `bank:customer`. It is a key of both the bank and the payment switch, and names a payee. */
+import type { Intervention, Scenario } from '../../engine/index.ts';
+
+/** The services that hold `key`: all that have it if it is an address, otherwise only `id`. */
+export function keepersOf({ services }: Scenario, id: string, key: string): readonly string[] {
+  const keep = Object.keys(services).filter((one) => Object.hasOwn(services[one]!.initial, key));
+  return keep.some((bank) => key.startsWith(`${bank}:`)) ? keep : [id];
+}
+
+/** Renames payees in workloads and in the timeline. */
+export function withPayees(draft: Scenario, now: (payee: string) => string): Scenario {
+  const clients = draft.clients.map((client) => {
+    const { workload } = client;
+    if (!workload?.payees) return client;
+    return { ...client, workload: { ...workload, payees: workload.payees.map(now) } };
+  });
+  const timeline = draft.timeline.map((step): Intervention => {
+    if (step.kind !== 'invoke' || step.act.kind !== 'change') return step;
+    const { change } = step.act;
+    if (change.kind !== 'act' || change.name !== 'pay-to') return step;
+    const fields = { ...change.fields, to: now(String(change.fields['to'])) };
+    return { ...step, act: { ...step.act, change: { ...change, fields } } };
+  });
+  return { ...draft, clients, timeline };
+}
+
+/** Renames a bank in the payment switch's per-bank limits. */
+export function limitsNaming(
+  services: Scenario['services'],
+  from: string,
+  to: string,
+): Scenario['services'] {
+  const entries = Object.entries(services).map(([id, service]) => {
+    const { [from]: limit, ...others } = service.raft?.limits ?? {};
+    if (limit === undefined) return [id, service] as const;
+    return [
+      id,
+      { ...service, raft: { ...service.raft, limits: { ...others, [to]: limit } } },
+    ] as const;
+  });
+  return Object.fromEntries(entries);
+}

@@ -1,0 +1,94 @@
+/** Keeps the side names of a draft's named cuts in sync as hosts and links change. */
+import { sidesOf } from '../../engine/index.ts';
+import type { NamedCut, Scenario } from '../../engine/index.ts';
+
+type Group = NamedCut['groups'][number];
+
+const shared = (a: readonly string[], b: readonly string[]): number =>
+  a.filter((host) => b.includes(host)).length;
+const same = (a: readonly string[], b: readonly string[]): boolean =>
+  a.length === b.length && shared(a, b) === a.length;
+
+/** One side of a partition. The smallest side is the one considered cut off. */
+export interface CutSide {
+  readonly hosts: readonly string[];
+  /** Index of the side's name in the cut's `groups`, or null if it is labelled by its sites. */
+  readonly group: number | null;
+}
+
+/** The sides of a cut, smallest first. There is only one if the remaining links connect all hosts. */
+export function cutSides(draft: Scenario, { fibres, groups }: NamedCut): CutSide[] {
+  return sidesOf(draft, fibres)
+    .map(({ hosts }) => {
+      const group = groups.findIndex((each) => same(each.hosts, hosts));
+      return { hosts, group: group < 0 ? null : group };
+    })
+    .sort((a, b) => a.hosts.length - b.hosts.length);
+}
+
+/** Sets a side's name; '' reverts to labelling it by its sites. */
+export function withSideName(cut: NamedCut, { hosts, group }: CutSide, name: string): NamedCut {
+  const named = { name, hosts: [...hosts] };
+  if (group === null) {
+    if (name === '') return cut;
+    const groups = [...cut.groups, named].sort((a, b) => a.hosts.length - b.hosts.length);
+    return { ...cut, groups };
+  }
+  return { ...cut, groups: cut.groups.toSpliced(group, 1, ...(name === '' ? [] : [named])) };
+}
+
+const isSide = (group: Group, sides: readonly CutSide[]): boolean =>
+  sides.some(({ hosts }) => same(hosts, group.hosts));
+
+/** Gives each new side the name of the old group with which it shares the most hosts. */
+function carryOverNames(groups: readonly Group[], sides: readonly CutSide[]): Group[] {
+  const pairs = groups
+    .flatMap((group) => sides.map((side) => ({ group, side })))
+    .map((pair) => ({ ...pair, both: shared(pair.group.hosts, pair.side.hosts) }))
+    .filter(({ both }) => both > 0)
+    .sort((a, b) => b.both - a.both);
+  const named = new Map<CutSide, Group>();
+  for (const { group, side } of pairs) {
+    if (!named.has(side) && ![...named.values()].includes(group)) named.set(side, group);
+  }
+  return sides.flatMap((side) => {
+    const group = named.get(side);
+    return group ? [{ ...group, hosts: [...side.hosts] }] : [];
+  });
+}
+
+const SHAPING = ['sites', 'fibres', 'hosts', 'cuts'] as const;
+
+/**
+ * Updates side names after an edit. If a cut has the same links, names carry over to the new sides; otherwise only
+ * to identical sides. A cut is left alone if it partitions nothing, or if its groups were deliberately different
+ * from its sides.
+ */
+export function syncCutSides(before: Scenario, after: Scenario): Scenario {
+  if (SHAPING.every((list) => before[list] === after[list])) return after;
+  const cuts = after.cuts.map((cut) => {
+    const was = before.cuts.find(({ id }) => id === cut.id);
+    const sides = cutSides(after, cut);
+    const still = cut.groups.filter((group) => isSide(group, sides));
+    if (!was || still.length === cut.groups.length || sides.length < 2) return cut;
+    const old = cutSides(before, was);
+    if (old.length > 1 && !was.groups.every((group) => isSide(group, old))) return cut;
+    const groups = same(was.fibres, cut.fibres) ? carryOverNames(cut.groups, sides) : still;
+    return { ...cut, groups };
+  });
+  return cuts.every((cut, i) => cut === after.cuts[i]) ? after : { ...after, cuts };
+}
+
+/** A new cut that isolates the first site without a cut named after it. Null if there are no links. */
+export function newCut(draft: Scenario): NamedCut | null {
+  const taken = new Set(draft.cuts.map(({ id }) => id));
+  const site = draft.sites.find(
+    ({ id }) => !taken.has(id) && draft.hosts.some((host) => host.site === id),
+  )?.id;
+  const around = draft.fibres.filter(({ a, b }) => a === site || b === site);
+  const fibres = (around.length > 0 ? around : draft.fibres.slice(0, 1)).map(({ id }) => id);
+  if (fibres.length === 0) return null;
+  let n = 1;
+  while (taken.has(`cut-${n}`)) n += 1;
+  return { id: around.length > 0 && site !== undefined ? site : `cut-${n}`, fibres, groups: [] };
+}

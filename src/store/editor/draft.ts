@@ -1,0 +1,191 @@
+/**
+ * Opens, validates, saves and shares the editor's draft scenario. Validation is the engine's, the same as for a
+ * file. Lazy-loaded with the editor.
+ */
+import {
+  BUILT_IN,
+  LIMITS,
+  builtIn,
+  scenarioProblems,
+  unfinishedScenario,
+  writtenScenario,
+} from '../../engine/index.ts';
+import type { Fibre, Problem, Run, Scenario, Site } from '../../engine/index.ts';
+import { builtInSystem, systemOf } from '../../engine/internal.ts';
+import { scenarioWarnings } from '../../scenario-io/warnings.ts';
+import type { ScenarioWarning } from '../../scenario-io/warnings.ts';
+import { readJson } from '../../scenario-io/json.ts';
+import { firstRun } from '../../scenario-io/run-file.ts';
+import { systemText } from '../../scenario-io/system-file.ts';
+import { encodeLink } from '../../share/link.ts';
+import { openText, textOfFile } from '../persistence/documents.ts';
+import { newCut } from './cuts.ts';
+import { freshId } from './edits.ts';
+import type { Notice, TextFile } from '../state/state.ts';
+
+/** Re-exported for the UI, which may import only types from the engine. */
+export { CONSISTENCY_LEVEL_NAMES, parseSetPath, setPath, typicalOf } from '../../engine/index.ts';
+export type { SetWhat } from '../../engine/index.ts';
+export type { Problem } from '../../engine/index.ts';
+export type { ScenarioWarning } from '../../scenario-io/warnings.ts';
+
+/** The run as a scenario, with its mode and settings applied and its interventions in the timeline. */
+export function draftFromRun(run: Run): Scenario | null {
+  const written = writtenScenario(run);
+  if (!written.ok) return null;
+  const { timeline } = written.value;
+  // The sort is stable, so the scenario's own entries come first at equal times.
+  const all = [...timeline, ...run.interventions].toSorted((a, b) => a.at - b.at);
+  return { ...written.value, timeline: structuredClone(all), ...systemField(run.scenario) };
+}
+
+function systemField(scenario: Run['scenario']): Pick<Scenario, 'system'> {
+  if (typeof scenario === 'string') return builtInSystem(scenario) ? { system: scenario } : {};
+  return scenario.system === undefined ? {} : { system: scenario.system };
+}
+
+/** The fields of its system that lose an item, because that names something which the draft no longer has. */
+export const reducedIn = (draft: Scenario): readonly string[] => systemOf(draft)?.reduced ?? [];
+
+export function builtInDraft(name: string): Scenario | null {
+  const scenario = builtIn(name);
+  return scenario ? { ...structuredClone(scenario), ...systemField(name) } : null;
+}
+
+/** Errors that prevent the draft from running. */
+export const problemsOf = (draft: Scenario): readonly Problem[] => scenarioProblems(draft);
+
+/** Warnings about implausible values. Empty while the draft has errors. */
+export const draftWarnings = (
+  draft: Scenario,
+  problems: readonly Problem[],
+): readonly ScenarioWarning[] => (problems.length === 0 ? scenarioWarnings(draft) : []);
+
+/** The draft as file content, indented unless that would exceed the size limit for reading. */
+export function draftText(draft: Scenario): string {
+  const own = typeof draft.system === 'object' && systemOf(draft);
+  if (own) return systemText(own.record);
+  const readable = `${JSON.stringify(draft, null, 2)}\n`;
+  return readable.length <= LIMITS.text ? readable : JSON.stringify(draft);
+}
+
+/** A share link fragment that opens the draft at time 0; '' if the draft is too large or invalid. */
+export function draftLink(draft: Scenario): string {
+  const opened = openText(draftText(draft));
+  const encoded = opened.ok ? encodeLink(opened.link) : opened;
+  return encoded.ok && 'value' in encoded ? encoded.value : '';
+}
+
+export type ReadDraft =
+  { readonly ok: true; readonly draft: Scenario } | { readonly ok: false; readonly notice: Notice };
+
+/** Parses a saved draft that may still have validation errors. Returns null if the text is not one. */
+export function unfinishedDraft(text: string): Scenario | null {
+  const read = text.length > LIMITS.text ? null : readJson(text);
+  if (!read?.ok) return null;
+  // An emptied number field (NaN) is saved as null, which a scenario never contains otherwise.
+  const filled = (_: string, value: unknown): unknown => value ?? Number.NaN;
+  return unfinishedScenario(JSON.parse(JSON.stringify(read.value.value), filled));
+}
+
+/** Reads a file as a draft: a valid or unfinished scenario, or a saved run with its interventions. */
+export async function readDraft(file: TextFile): Promise<ReadDraft> {
+  const text = await textOfFile(file);
+  if (typeof text !== 'string') return text;
+  const opened = openText(text);
+  if (!opened.ok) {
+    const unfinished = unfinishedDraft(text);
+    return unfinished ? { ok: true, draft: unfinished } : opened;
+  }
+  const draft = draftFromRun(opened.link.run);
+  if (draft) return { ok: true, draft };
+  return { ok: false, notice: { key: 'file', parameters: { kind: 'damaged', field: '' } } };
+}
+
+/** Sites of the built-in scenarios, excluding racks and banks. */
+export function knownPlaces(): readonly Site[] {
+  const places = new Map<string, Site>();
+  for (const { sites } of BUILT_IN) {
+    for (const site of sites)
+      if (!/-\d$|^bank-/.test(site.id)) places.set(site.id, { ...places.get(site.id), ...site });
+  }
+  return [...places.values()];
+}
+
+/** A built-in scenario's link between these sites, or else one with a typical in-city latency. */
+export function defaultLink(draft: Scenario, a: string, b: string): Fibre {
+  const known = BUILT_IN.flatMap(({ fibres }) => fibres).find((fibre) =>
+    [a, b].every((end) => end === fibre.a || end === fibre.b),
+  );
+  const taken = draft.fibres.some(({ id }) => id === known?.id);
+  if (known && !taken) return structuredClone(known);
+  const latency = known?.latency ?? { kind: 'uniform', min: 15_000, max: 17_000 };
+  return { id: freshId(draft.fibres, 'cable'), a, b, latency: structuredClone(latency) };
+}
+
+/** The smallest scenario that can be partitioned: two sites. */
+export const smallDraft = (): Scenario => joinedDraft('my-system', 'mumbai', ['worli', 'bkc']);
+
+/** One replica in each of three cities, with realistic latencies. */
+export const citiesDraft = (): Scenario =>
+  joinedDraft('three-cities', 'india', ['mumbai', 'delhi', 'bengaluru']);
+
+/** Client names for sites that have no client in the built-in scenario. */
+const PEOPLE = ['asha', 'ravi', 'meera'];
+
+/** A fully connected draft with a host and a phone at each of these sites of a built-in scenario. */
+function joinedDraft(name: string, source: string, places: readonly string[]): Scenario {
+  const { clients, crowd, invariants, services } = structuredClone(builtIn(source)!);
+  const { raft } = services['main']!;
+  // Drop the crowd's placement, which names the built-in scenario's hosts.
+  const { at: _, ...emptyCrowd } = crowd!;
+  const phone = (id: string, site: string) => ({
+    id,
+    site,
+    service: 'main',
+    host: site,
+    access: { kind: 'constant' as const, micros: 1000 },
+    deadline: 1_000_000,
+    key: 'wallet',
+  });
+  const empty: Scenario = {
+    version: 1,
+    name,
+    duration: 30_000_000,
+    detectionDelay: 200_000,
+    sites: knownPlaces().filter(({ id }) => places.includes(id)),
+    fibres: [],
+    hosts: places.map((site) => ({ id: site, site })),
+    services: {
+      main: {
+        mode: 'ap',
+        switchable: true,
+        hosts: [...places],
+        initial: { wallet: 600 },
+        ...(raft && { raft }),
+      },
+    },
+    clients: places.map((site, i) => {
+      const there = clients.find((client) => client.site === site);
+      return phone(there?.id ?? PEOPLE[i] ?? `phone-${i}`, site);
+    }),
+    // The crowd starts empty, and the user can enlarge it.
+    crowd: emptyCrowd,
+    cuts: [],
+    timeline: [],
+    ...(invariants && { invariants }),
+  };
+  const pairs = places.flatMap((a, i) => places.slice(i + 1).map((b) => [a, b] as const));
+  const joined = pairs.reduce(
+    (draft, [a, b]) => ({ ...draft, fibres: [...draft.fibres, defaultLink(draft, a, b)] }),
+    empty,
+  );
+  // Add a named cut that isolates each site. Two sites need only one.
+  return places.slice(places.length === 2 ? 1 : 0).reduce((draft) => {
+    const cut = newCut(draft);
+    return cut ? { ...draft, cuts: [...draft.cuts, cut] } : draft;
+  }, joined);
+}
+
+/** The run that this draft would produce if opened as a file. */
+export const runOfDraft = (draft: Scenario): Run => firstRun(draft);

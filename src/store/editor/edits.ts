@@ -1,0 +1,229 @@
+/** Immutable edits of a draft. Renames update all references and removals cascade, so no reference dangles. */
+import { withRenamedInSystem } from '../../engine/internal.ts';
+import { parseSetPath, setPath } from '../../engine/index.ts';
+import type { ClientSettings, Intervention, NamedCut, Scenario } from '../../engine/index.ts';
+import { renameInStrategies } from './strategies.ts';
+import type { Rename } from './strategies.ts';
+
+export type Path = readonly (string | number)[];
+type Bag = Record<string | number, unknown>;
+
+/** Returns a copy with `value` at `path`. `undefined` removes the field or array item. */
+export function withValue<T>(root: T, path: Path, value: unknown): T {
+  const [name, ...rest] = path;
+  if (name === undefined) return value as T;
+  const copy = (Array.isArray(root) ? [...root] : { ...root }) as Bag;
+  const next = rest.length === 0 ? value : withValue(copy[name] ?? {}, rest, value);
+  if (next !== undefined) copy[name] = next;
+  else if (Array.isArray(copy)) copy.splice(Number(name), 1);
+  else delete copy[name];
+  return copy as T;
+}
+
+/** The scenario list that holds each kind of named entity. */
+export const LISTS = {
+  site: 'sites',
+  fibre: 'fibres',
+  host: 'hosts',
+  client: 'clients',
+  cut: 'cuts',
+} as const;
+export type EntityKind = keyof typeof LISTS;
+
+/** Renames an entity and all references to it. */
+export function renameEntity(
+  draft: Scenario,
+  what: EntityKind,
+  from: string,
+  to: string,
+): Scenario {
+  const list = LISTS[what];
+  const items = draft[list].map((item) => (item.id === from ? { ...item, id: to } : item));
+  const next = withRenamedInSystem({ ...draft, [list]: items }, what, from, to);
+  return referring(next, what, (id) => (id === from ? to : id));
+}
+
+/** Removes an entity and everything that depends on it. */
+export function removeEntity(draft: Scenario, what: EntityKind, gone: string): Scenario {
+  const list = LISTS[what];
+  const items = draft[list].filter(({ id }) => id !== gone);
+  return referring({ ...draft, [list]: items }, what, (id) => (id === gone ? null : id));
+}
+
+function referring(before: Scenario, what: EntityKind, rename: Rename): Scenario {
+  const draft = renameInStrategies(before, LISTS[what], rename);
+  if (what === 'site') return referringToSites(draft, rename);
+  if (what === 'fibre') return referringToFibres(draft, rename);
+  if (what === 'host') return referringToHosts(draft, rename);
+  // Nothing else refers to a cut by name.
+  if (what === 'cut') return draft;
+  const clients = draft.clients.map((client) => follower(client, rename));
+  return { ...draft, clients, timeline: renameInTimeline(draft, { client: rename }) };
+}
+
+/** Updates a client's `follows` reference, dropping it if the followed client was removed. */
+export function follower(client: ClientSettings, rename: Rename): ClientSettings {
+  const { follows, ...rest } = client;
+  if (follows === undefined) return client;
+  const followed = rename(follows.client);
+  return followed === null ? rest : { ...rest, follows: { ...follows, client: followed } };
+}
+
+function referringToSites(draft: Scenario, rename: Rename): Scenario {
+  const renamedSite = <T extends { site: string }>(item: T): T[] => {
+    const site = rename(item.site);
+    return site === null ? [] : [{ ...item, site }];
+  };
+  const lost = <T extends { id: string }>(before: readonly T[], after: readonly T[]): string[] =>
+    before.filter(({ id }) => !after.some((each) => each.id === id)).map(({ id }) => id);
+  const fibres = draft.fibres.flatMap((fibre) => {
+    const [a, b] = [rename(fibre.a), rename(fibre.b)];
+    return a === null || b === null ? [] : [{ ...fibre, a, b }];
+  });
+  const hosts = draft.hosts.flatMap(renamedSite);
+  const clients = draft.clients.flatMap(renamedSite);
+  const paths = draft.paths?.flatMap((path) => {
+    const [from, to] = [rename(path.from), rename(path.to)];
+    return from === null || to === null ? [] : [{ ...path, from, to }];
+  });
+  const at = draft.crowd?.at?.flatMap(renamedSite);
+  let next: Scenario = {
+    ...draft,
+    clients,
+    ...(paths && { paths }),
+    ...(draft.crowd && { crowd: crowdAt(draft.crowd, at) }),
+  };
+  for (const id of lost(draft.clients, clients)) next = removeEntity(next, 'client', id);
+  for (const id of lost(draft.fibres, fibres)) next = removeEntity(next, 'fibre', id);
+  for (const id of lost(draft.hosts, hosts)) next = removeEntity(next, 'host', id);
+  return { ...next, fibres, hosts };
+}
+
+function crowdAt(
+  crowd: NonNullable<Scenario['crowd']>,
+  at: NonNullable<Scenario['crowd']>['at'],
+): NonNullable<Scenario['crowd']> {
+  const { at: _, ...rest } = crowd;
+  return at && at.length > 0 ? { ...rest, at } : rest;
+}
+
+function referringToFibres(draft: Scenario, rename: Rename): Scenario {
+  return {
+    ...draft,
+    cuts: draft.cuts.flatMap((cut) => onFibres(cut, rename)),
+    timeline: renameInTimeline(draft, { fibre: rename }),
+  };
+}
+
+/** Renames or removes links, keeping `where` aligned with them. Returns [] if no link is left. */
+function onFibres<T extends { fibres: string[]; where?: number[] }>(item: T, rename: Rename): T[] {
+  const left = item.fibres.flatMap((id, index) => {
+    const fibre = rename(id);
+    return fibre === null ? [] : [{ fibre, where: item.where?.[index] ?? 500 }];
+  });
+  if (left.length === 0) return [];
+  const fibres = left.map(({ fibre }) => fibre);
+  return [{ ...item, fibres, ...(item.where && { where: left.map(({ where }) => where) }) }];
+}
+
+function referringToHosts(draft: Scenario, rename: Rename): Scenario {
+  const all = (ids: readonly string[]): string[] => ids.flatMap((id) => rename(id) ?? []);
+  const services = Object.fromEntries(
+    Object.entries(draft.services).map(([id, service]) => {
+      const { raft } = service;
+      const start = Object.entries(raft?.start ?? {}).flatMap(([host, past]) => {
+        const now = rename(host);
+        return now === null ? [] : [[now, past] as const];
+      });
+      const past = raft && {
+        raft: {
+          ...raft,
+          ...(raft.start && { start: Object.fromEntries(start) }),
+          ...(raft.members && { members: all(raft.members) }),
+        },
+      };
+      return [id, { ...service, hosts: all(service.hosts), ...past }];
+    }),
+  );
+  // A client whose host was removed moves to another host of its service.
+  const clients = draft.clients.flatMap((client): ClientSettings[] => {
+    const host = rename(client.host) ?? services[client.service]?.hosts[0];
+    return host === undefined ? [] : [{ ...client, host }];
+  });
+  const at = draft.crowd?.at?.flatMap((place) => {
+    const host = rename(place.host);
+    return host === null ? [] : [{ ...place, host }];
+  });
+  const cuts = draft.cuts.map((cut): NamedCut => ({
+    ...cut,
+    groups: cut.groups
+      .map((group) => ({ ...group, hosts: all(group.hosts) }))
+      .filter(({ hosts }) => hosts.length > 0),
+  }));
+  const next = {
+    ...draft,
+    services,
+    clients,
+    cuts,
+    ...(draft.crowd && { crowd: crowdAt(draft.crowd, at) }),
+  };
+  const stranded = draft.clients.filter(({ id }) => !clients.some((each) => each.id === id));
+  return stranded.reduce((left, { id }) => removeEntity(left, 'client', id), {
+    ...next,
+    timeline: renameInTimeline(next, { host: rename }),
+  });
+}
+
+interface Renames {
+  readonly fibre?: Rename;
+  readonly host?: Rename;
+  readonly client?: Rename;
+}
+
+/** Renames references in the timeline and drops entries whose target was removed. */
+function renameInTimeline({ timeline }: Scenario, renames: Renames): Intervention[] {
+  return timeline.flatMap((entry) => renameInIntervention(entry, renames));
+}
+
+const same: Rename = (id) => id;
+
+function renameInIntervention(entry: Intervention, renames: Renames): Intervention[] {
+  const { fibre = same, host = same, client = same } = renames;
+  if ('fibres' in entry) return onFibres(entry, fibre);
+  if ('pairs' in entry) {
+    const pairs = entry.pairs.flatMap(([from, to]): [string, string][] => {
+      const [a, b] = [host(from), host(to)];
+      return a === null || b === null ? [] : [[a, b]];
+    });
+    return pairs.length === 0 ? [] : [{ ...entry, pairs }];
+  }
+  if (entry.kind === 'set') {
+    const target = parseSetPath(entry.path);
+    const id = target && (target.what === 'disk' ? host : fibre)(target.id);
+    // Keep an entry with an invalid path, so that validation reports it.
+    if (!target) return [entry];
+    return id === null ? [] : [{ ...entry, path: setPath({ what: target.what, id }) }];
+  }
+  if (entry.kind === 'members') {
+    const hosts = entry.hosts.flatMap((id) => host(id) ?? []);
+    return hosts.length === 0 ? [] : [{ ...entry, hosts }];
+  }
+  const who = 'client' in entry ? client(entry.client) : '';
+  const where = 'host' in entry ? host(entry.host) : '';
+  if (who === null || where === null) return [];
+  return [
+    {
+      ...entry,
+      ...('client' in entry && { client: who }),
+      ...('host' in entry && { host: where }),
+    },
+  ];
+}
+
+/** An unused id of the form `cable-3`. */
+export function freshId(items: readonly { readonly id: string }[], stem: string): string {
+  const taken = new Set(items.map(({ id }) => id));
+  let n = 1;
+  while (taken.has(`${stem}-${n}`)) n += 1;
+  return `${stem}-${n}`;
+}

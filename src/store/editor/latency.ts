@@ -1,0 +1,49 @@
+/** Converts between latency distributions in the editor. */
+import { LIMITS, typicalOf } from '../../engine/index.ts';
+import type { LatencySpec, Micros } from '../../engine/index.ts';
+
+export const LATENCY_KINDS = [
+  'constant',
+  'uniform',
+  'exponential',
+  'pareto',
+  'mixture',
+] as const satisfies readonly LatencySpec['kind'][];
+
+/** Fallback in microseconds for a latency with invalid parameters. */
+const USUAL = { least: 15_000, median: 16_000 };
+
+const delay = (micros: number): Micros => Math.min(LIMITS.latency, Math.max(1, Math.round(micros)));
+
+/** The exponential mean and Pareto scale (alpha 3) that give a median of 1. */
+const PER_MEDIAN = { exponential: 1 / Math.LN2, pareto: 2 ** (-1 / 3) };
+
+/** Converts a latency to another distribution with the same median. */
+export function latencyAs(kind: LatencySpec['kind'], from: LatencySpec): LatencySpec {
+  const typical = typicalOf(from);
+  const sound = Number.isFinite(typical.median) && Number.isFinite(typical.least);
+  const { least, median } = sound ? typical : USUAL;
+  switch (kind) {
+    case 'constant':
+      return { kind, micros: delay(median) };
+    case 'uniform':
+      return { kind, min: delay(least), max: delay(Math.max(least, 2 * median - least)) };
+    case 'exponential':
+      return {
+        kind,
+        min: delay(least),
+        mean: delay((median - least) * PER_MEDIAN.exponential),
+      };
+    case 'pareto':
+      return { kind, scale: delay(median * PER_MEDIAN.pareto), alpha: 3 };
+    case 'mixture': {
+      // 90% the previous latency, 10% ten times its median.
+      const usual: LatencySpec = sound ? from : { kind: 'constant', micros: median };
+      const parts = [
+        { weight: 9, of: usual },
+        { weight: 1, of: { kind: 'constant' as const, micros: delay(10 * median) } },
+      ];
+      return { kind, parts };
+    }
+  }
+}

@@ -1,0 +1,111 @@
+/** Lookup, validation and renaming of the names in a draft. */
+import { nameProblem } from '../../engine/index.ts';
+import type { Problem, Scenario } from '../../engine/index.ts';
+import { withRenamedInSystem } from '../../engine/internal.ts';
+import { LISTS, renameEntity } from './edits.ts';
+import type { EntityKind } from './edits.ts';
+import { withServiceName, withWalletName } from './services.ts';
+
+/** A named item that others can refer to. Wallet names are scoped to their service. */
+export type DraftEntity =
+  | { readonly what: EntityKind | 'service'; readonly id: string }
+  | { readonly what: 'wallet'; readonly id: string; readonly service: string };
+
+/** All names of the same kind as this entity. */
+function namesOf(draft: Scenario, entity: DraftEntity): readonly string[] {
+  if (entity.what === 'service') return Object.keys(draft.services);
+  if (entity.what === 'wallet') return Object.keys(draft.services[entity.service]?.initial ?? {});
+  return draft[LISTS[entity.what]].map(({ id }) => id);
+}
+
+/** Path of the form field that holds the entity's name. */
+export function namePath(draft: Scenario, entity: DraftEntity): string {
+  if (entity.what === 'service') return `services.${entity.id}.id`;
+  if (entity.what === 'wallet') return `services.${entity.service}.initial.${entity.id}.id`;
+  return `${LISTS[entity.what]}.${namesOf(draft, entity).indexOf(entity.id)}.id`;
+}
+
+/** Renames a site and what is named after it (hosts, links, region, cuts), since users see those names together. */
+function withPlaceName(draft: Scenario, from: string, to: string): Scenario {
+  const after = (name: string): string =>
+    `-${name}-`.replace(`-${from}-`, () => `-${to}-`).slice(1, -1);
+  let next = renameEntity(draft, 'site', from, to);
+  const call = (what: EntityKind, ids: readonly string[]): void => {
+    for (const id of ids) {
+      const name = after(id);
+      const isFree = !next[LISTS[what]].some((other) => other.id === name);
+      if (isFree && !nameProblem(name, 'id')) next = renameEntity(next, what, id, name);
+    }
+  };
+  const idsOf = (things: readonly { readonly id: string }[]): string[] =>
+    things.map(({ id }) => id);
+  call('host', idsOf(draft.hosts.filter(({ site }) => site === from)));
+  call('fibre', idsOf(draft.fibres.filter(({ a, b }) => a === from || b === from)));
+  call('cut', idsOf(draft.cuts));
+  return {
+    ...next,
+    sites: next.sites.map((site) => (site.region === from ? { ...site, region: to } : site)),
+    cuts: next.cuts.map(({ groups, ...cut }) => ({
+      ...cut,
+      groups: groups.map((group) => ({ ...group, name: after(group.name) })),
+    })),
+  };
+}
+
+/** Renames an entity and all references to it. */
+export function withName(draft: Scenario, entity: DraftEntity, to: string): Scenario {
+  if (entity.what === 'site') return withPlaceName(draft, entity.id, to);
+  if (entity.what === 'service')
+    return withServiceName(withRenamedInSystem(draft, 'service', entity.id, to), entity.id, to);
+  if (entity.what === 'wallet')
+    return withWalletName(
+      withRenamedInSystem(draft, 'key', entity.id, to),
+      entity.service,
+      entity.id,
+      to,
+    );
+  return renameEntity(draft, entity.what, entity.id, to);
+}
+
+/** A typed name that is invalid or taken. The entity keeps its old name meanwhile. */
+export interface InvalidName {
+  readonly thing: DraftEntity;
+  readonly text: string;
+}
+
+/** Why the name is invalid. Returns null if it has become valid or the entity was removed. */
+export function invalidNameProblem(
+  draft: Scenario,
+  { thing: entity, text }: InvalidName,
+): Problem | null {
+  const names = namesOf(draft, entity);
+  if (!names.includes(entity.id)) return null;
+  const path = namePath(draft, entity);
+  if (names.includes(text)) return { kind: 'duplicate', path, parameters: { id: text } };
+  const of = entity.what === 'wallet' ? 'key' : entity.what === 'service' ? 'word' : 'id';
+  const problem = nameProblem(text, of);
+  return problem && { ...problem, path };
+}
+
+export const isSameEntity = (a: DraftEntity, b: DraftEntity): boolean =>
+  a.what === b.what &&
+  a.id === b.id &&
+  (a.what !== 'wallet' || b.what !== 'wallet' || a.service === b.service);
+
+/** One undo step: the draft and its invalid pending names. */
+export interface DraftRevision {
+  readonly draft: Scenario;
+  readonly strays: readonly InvalidName[];
+}
+
+/** After an edit, applies pending names that have become valid and drops those of removed entities. */
+export function applyValidNames({ draft, strays }: DraftRevision): DraftRevision {
+  let now = draft;
+  const left = strays.filter((invalid) => {
+    if (invalidNameProblem(now, invalid)) return true;
+    if (namesOf(now, invalid.thing).includes(invalid.thing.id))
+      now = withName(now, invalid.thing, invalid.text);
+    return false;
+  });
+  return { draft: now, strays: left };
+}

@@ -1,0 +1,286 @@
+/** Immutable edits of a draft's services. Clients move to another host or wallet when theirs is removed. */
+import { keyActForms, checkChange } from '../../engine/index.ts';
+import type {
+  ClientRequest,
+  ClientSettings,
+  Intervention,
+  Scenario,
+  ServiceSettings,
+  Workload,
+} from '../../engine/index.ts';
+import { follower } from './edits.ts';
+import { keepersOf, limitsNaming, withPayees } from './addresses.ts';
+import { longestPrefix, renameInStrategies, renameKeyInStrategies } from './strategies.ts';
+
+export { needsLog } from '../../engine/index.ts';
+
+export type DraftActionForm = ReturnType<typeof keyActForms>[number];
+type DatatypeAction = Extract<
+  Extract<ClientRequest, { kind: 'change' }>['change'],
+  { kind: 'act' }
+>;
+
+/** Makes every user of the service refer to a host and a wallet that still exist. */
+export function repairServiceReferences(draft: Scenario, id: string): Scenario {
+  const service = draft.services[id];
+  if (!service) return draft;
+  const users = new Set<string>();
+  const clients = draft.clients.map((client): ClientSettings => {
+    if (client.service !== id) return client;
+    users.add(client.id);
+    return fittedClient(client, service);
+  });
+  const timeline = draft.timeline.flatMap((act): Intervention[] => {
+    if (act.kind === 'members' && act.service === id) return fittedMembers(act, service);
+    return 'client' in act && users.has(act.client) ? fittedAct(act, service) : [act];
+  });
+  const { shown, ...rest } = draft;
+  // Drop the focus if its key was removed.
+  const keepsFocus = shown && (shown.service !== id || Object.hasOwn(service.initial, shown.key));
+  const left = { ...rest, ...(keepsFocus && { shown }) };
+  return { ...left, clients, timeline, ...fittedCrowd(draft, id, service) };
+}
+
+function fittedClient(client: ClientSettings, { hosts, initial }: ServiceSettings): ClientSettings {
+  const { key, workload, ...rest } = client;
+  const wallet = key === undefined || Object.hasOwn(initial, key) ? key : Object.keys(initial)[0];
+  const load = workload && fittedWorkload(workload, initial);
+  return {
+    ...rest,
+    host: hosts.includes(client.host) ? client.host : (hosts[0] ?? client.host),
+    ...(wallet !== undefined && { key: wallet }),
+    ...(load && { workload: load }),
+  };
+}
+
+/** Restricts a workload to the remaining wallets, or to the first other one. Null if there is none. */
+function fittedWorkload(
+  { keys, weights, ...rest }: Workload,
+  initial: ServiceSettings['initial'],
+): Workload | null {
+  const left = keys.flatMap((key, at) => (Object.hasOwn(initial, key) ? [at] : []));
+  const [other] = Object.keys(initial);
+  if (left.length === 0) return other === undefined ? null : { ...rest, keys: [other] };
+  return {
+    ...rest,
+    keys: left.map((at) => keys[at]!),
+    ...(weights && { weights: left.map((at) => weights[at]!) }),
+  };
+}
+
+/** The generic requests that a key accepts, excluding actions specific to its data type. */
+export const supportedRequests = (
+  service: ServiceSettings,
+  key: string,
+): ('check' | 'pay' | 'add' | 'set')[] => [
+  'check',
+  ...(['pay', 'add', 'set'] as const).filter(
+    (kind) => !checkChange(service, key, { kind, amount: 1 }, ''),
+  ),
+];
+
+/** Actions specific to the key's data type, such as add and remove for a list. */
+export const datatypeActions = (
+  service: ServiceSettings,
+  key: string,
+): readonly DraftActionForm[] => keyActForms(service, key);
+
+/** An action of this form with default field values. */
+export const blankAction = (
+  { name, fields }: DraftActionForm,
+  { initial }: ServiceSettings,
+): DatatypeAction => {
+  const blank = { text: 'A', count: 1, place: 0, key: Object.keys(initial).at(-1)! };
+  return {
+    kind: 'act',
+    name,
+    fields: Object.fromEntries(fields.map((field) => [field.name, blank[field.is]])),
+  };
+};
+
+/** Points a request at another key. A write that the key does not support becomes a read. */
+export function retargetRequest(
+  service: ServiceSettings,
+  act: ClientRequest,
+  key: string,
+): ClientRequest {
+  const isTaken = act.kind === 'check' || !checkChange(service, key, act.change, '');
+  return isTaken ? { ...act, key } : { kind: 'check', key };
+}
+
+function fittedAct(
+  act: Extract<Intervention, { client: string }>,
+  service: ServiceSettings,
+): Intervention[] {
+  if (act.kind === 'move') return service.hosts.includes(act.host) ? [act] : [];
+  if (act.kind === 'answer') return [act];
+  const { key: asked } = act.act;
+  const key = Object.hasOwn(service.initial, asked) ? asked : Object.keys(service.initial)[0];
+  return key === undefined ? [] : [{ ...act, act: retargetRequest(service, act.act, key) }];
+}
+
+function fittedMembers(
+  act: Extract<Intervention, { kind: 'members' }>,
+  service: ServiceSettings,
+): Intervention[] {
+  const hosts = act.hosts.filter((host) => service.hosts.includes(host));
+  return hosts.length === 0 ? [] : [{ ...act, hosts }];
+}
+
+function fittedCrowd(
+  { crowd, services }: Scenario,
+  id: string,
+  { hosts }: ServiceSettings,
+): Pick<Scenario, 'crowd'> {
+  const uses = crowd && (crowd.service ?? Object.keys(services)[0]) === id;
+  if (!uses || !crowd.at) return {};
+  const { at, ...rest } = crowd;
+  const left = at.filter(({ host }) => hosts.includes(host));
+  return { crowd: left.length > 0 ? { ...rest, at: left } : rest };
+}
+
+/** Sets the hosts that run the service's replicas. */
+export function withHosts(draft: Scenario, id: string, hosts: readonly string[]): Scenario {
+  const settings = draft.services[id];
+  if (!settings) return draft;
+  const { raft, ...rest } = settings;
+  const start = Object.entries(raft?.start ?? {}).filter(([host]) => hosts.includes(host));
+  const members = raft?.members?.filter((host) => hosts.includes(host));
+  const past = raft && {
+    ...raft,
+    ...(raft.start && { start: Object.fromEntries(start) }),
+    // If no initial voter is left, make all hosts voters.
+    ...(members && { members: members.length > 0 ? members : [...hosts] }),
+  };
+  const service = { ...rest, hosts: [...hosts], ...(past && { raft: past }) };
+  return repairServiceReferences({ ...draft, services: { ...draft.services, [id]: service } }, id);
+}
+
+/** Renames a wallet and all references to it. */
+export function withWalletName(draft: Scenario, id: string, from: string, to: string): Scenario {
+  const keepers = keepersOf(draft, id, from);
+  const paid = keepers.length > 1 ? withPayees(draft, (key) => (key === from ? to : key)) : draft;
+  return keepers.reduce((next, one) => withKeyName(next, one, from, to), paid);
+}
+
+function withKeyName(draft: Scenario, id: string, from: string, to: string): Scenario {
+  const settings = draft.services[id];
+  if (!settings) return draft;
+  const now = (key: string): string => (key === from ? to : key);
+  const initial = renamedKey(settings.initial, from, to);
+  const clients = draft.clients.map((client): ClientSettings => {
+    if (client.service !== id) return client;
+    const { key, workload } = client;
+    return {
+      ...client,
+      ...(key !== undefined && { key: now(key) }),
+      ...(workload && { workload: { ...workload, keys: workload.keys.map(now) } }),
+    };
+  });
+  const users = new Set(clients.flatMap((client) => (client.service === id ? [client.id] : [])));
+  const timeline = draft.timeline.map((act): Intervention =>
+    act.kind === 'invoke' && users.has(act.client)
+      ? { ...act, act: { ...act.act, key: now(act.act.key) } }
+      : act,
+  );
+  const service = withKinds(settings, initial, { from, to });
+  const { shown } = draft;
+  return {
+    ...renameKeyInStrategies(draft, id, from, to),
+    services: { ...draft.services, [id]: service },
+    clients,
+    timeline,
+    ...(shown?.service === id && { shown: { ...shown, key: now(shown.key) } }),
+  };
+}
+
+/** Sets the service's keys. A renamed key keeps its data type; type entries that match no key are dropped. */
+function withKinds(
+  { keys, ...rest }: ServiceSettings,
+  initial: ServiceSettings['initial'],
+  renamed?: { readonly from: string; readonly to: string },
+): ServiceSettings {
+  if (!keys) return { ...rest, initial };
+  const groupOf = (name: string) => longestPrefix(Object.keys(keys), name);
+  const group = renamed && groupOf(renamed.from);
+  const joins = renamed && groupOf(renamed.to);
+  const stays =
+    group === undefined ||
+    (joins !== undefined && JSON.stringify(keys[joins]) === JSON.stringify(keys[group]));
+  const all = stays ? keys : { ...keys, [renamed!.to]: keys[group]! };
+  const left = Object.entries(all).filter(([beginning]) =>
+    Object.keys(initial).some((name) => name.startsWith(beginning)),
+  );
+  return { ...rest, initial, ...(left.length > 0 && { keys: Object.fromEntries(left) }) };
+}
+
+export function withoutWallet(draft: Scenario, id: string, gone: string): Scenario {
+  const settings = draft.services[id];
+  if (!settings) return draft;
+  const { [gone]: _, ...initial } = settings.initial;
+  const service = withKinds(settings, initial);
+  const left = renameKeyInStrategies(draft, id, gone, null);
+  return repairServiceReferences({ ...left, services: { ...draft.services, [id]: service } }, id);
+}
+
+/** Renames a key in place. Order matters, because the UI shows the first service. */
+function renamedKey<T>(record: Readonly<Record<string, T>>, from: string, to: string) {
+  return Object.fromEntries(
+    Object.entries(record).map(([key, value]) => [key === from ? to : key, value]),
+  );
+}
+
+/** Renames a service, including the `bank:customer` addresses that start with its name. */
+export function withServiceName(before: Scenario, from: string, to: string): Scenario {
+  const now = (key: string): string =>
+    key.startsWith(`${from}:`) ? to + key.slice(from.length) : key;
+  const draft = Object.keys(before.services[from]?.initial ?? {})
+    .filter((key) => keepersOf(before, from, key).length > 1)
+    .reduce((next, key) => withWalletName(next, from, key, now(key)), withPayees(before, now));
+  const { crowd, shown } = draft;
+  return {
+    ...renameInStrategies(draft, 'services', (id) => (id === from ? to : id)),
+    services: renamedKey(limitsNaming(draft.services, from, to), from, to),
+    clients: draft.clients.map((client) =>
+      client.service === from ? { ...client, service: to } : client,
+    ),
+    timeline: draft.timeline.map((act) =>
+      'service' in act && act.service === from ? { ...act, service: to } : act,
+    ),
+    ...(crowd?.service === from && { crowd: { ...crowd, service: to } }),
+    ...(shown?.service === from && { shown: { ...shown, service: to } }),
+  };
+}
+
+/** Moves a client to another service. */
+export function withServiceOf(draft: Scenario, client: string, service: string): Scenario {
+  const moved = draft.clients.map((each) => (each.id === client ? { ...each, service } : each));
+  const serviceOf = new Map(moved.map((each) => [each.id, each.service]));
+  // A client can only follow another client of the same service.
+  const clients = moved.map((each) =>
+    follower(each, (id) => (serviceOf.get(id) === each.service ? id : null)),
+  );
+  return repairServiceReferences({ ...draft, clients }, service);
+}
+
+/** Removes a service and moves its clients to the first remaining one. */
+export function withoutService(draft: Scenario, gone: string): Scenario {
+  const { [gone]: _, ...services } = draft.services;
+  const [next] = Object.keys(services);
+  if (next === undefined) return draft;
+  const clients = draft.clients.map((client) =>
+    client.service === gone ? { ...client, service: next } : client,
+  );
+  const { shown, ...rest } = renameInStrategies(draft, 'services', (id) =>
+    id === gone ? null : id,
+  );
+  const { crowd } = draft;
+  const { service: _service, ...anybody } = crowd ?? {};
+  const left = crowd?.service === gone && { crowd: anybody as typeof crowd };
+  const timeline = draft.timeline.filter((act) => !('service' in act) || act.service !== gone);
+  const keepsFocus = shown && shown.service !== gone && { shown };
+  return repairServiceReferences(
+    { ...rest, services, clients, timeline, ...left, ...keepsFocus },
+    next,
+  );
+}

@@ -1,0 +1,192 @@
+/** Keeps a draft's strategies valid across edits. Both their paths and some values refer to entities by name. */
+import { MODES } from '../../engine/index.ts';
+import type { Scenario, Setting } from '../../engine/index.ts';
+
+/** Maps an id to its new id, or to null if the entity was removed. */
+export type Rename = (id: string) => string | null;
+
+type List = 'sites' | 'fibres' | 'hosts' | 'clients' | 'cuts' | 'services';
+
+/** Fields whose values are ids, with the list that those ids belong to. */
+const NAMING: Readonly<Partial<Record<string, List>>> = {
+  site: 'sites',
+  a: 'sites',
+  b: 'sites',
+  from: 'sites',
+  to: 'sites',
+  fibres: 'fibres',
+  host: 'hosts',
+  hosts: 'hosts',
+  members: 'hosts',
+  pairs: 'hosts',
+  service: 'services',
+  client: 'clients',
+};
+
+/** The last path segment that is not an array index. */
+const fieldOf = (steps: readonly string[]): string =>
+  steps.findLast((step) => !/^\d+$/.test(step)) ?? '';
+
+/** Maps each strategy setting to zero or more settings. An emptied strategy is removed, also from `promisedIn`. */
+function withSettings(
+  draft: Scenario,
+  now: (setting: Setting, all: readonly Setting[]) => readonly Setting[],
+): Scenario {
+  const { strategies, ...rest } = draft;
+  if (!strategies) return draft;
+  const all = Object.entries(strategies).map(
+    ([name, settings]) => [name, settings.flatMap((each) => now(each, settings))] as const,
+  );
+  const left = all.filter(([, settings]) => settings.length > 0);
+  const rules = new Set<string>([...MODES, ...left.map(([name]) => name)]);
+  const invariants = draft.invariants?.map((each) => ({
+    ...each,
+    promisedIn: each.promisedIn.filter(
+      (rule) => rules.has(rule) || !Object.hasOwn(strategies, rule),
+    ),
+  }));
+  return {
+    ...rest,
+    ...(invariants && { invariants }),
+    ...(left.length > 0 && { strategies: Object.fromEntries(left) }),
+  };
+}
+
+/** Renames an id or a list of ids. Returns null if all were removed. */
+function renamed(value: Setting['value'], rename: Rename): Setting['value'] | null {
+  if (!Array.isArray(value)) return typeof value === 'string' ? rename(value) : value;
+  const left = value.flatMap((item) => (typeof item === 'string' ? rename(item) : item) ?? []);
+  return left.length === 0 && value.length > 0 ? null : left;
+}
+
+/** Updates strategies after entities of `list` are renamed or removed. */
+export function renameInStrategies(draft: Scenario, list: List, rename: Rename): Scenario {
+  return withSettings(draft, ({ path, value }) => {
+    const steps = path.split('.');
+    const isNamed = (at: number): boolean =>
+      at === 1
+        ? steps[0] === list
+        : list === 'hosts' && at === 4 && steps.slice(2, 4).join('.') === 'raft.start';
+    const named = steps.map((step, at) => (isNamed(at) ? rename(step) : step));
+    const now = NAMING[fieldOf(steps)] === list ? renamed(value, rename) : value;
+    return now === null || named.includes(null) ? [] : [{ path: named.join('.'), value: now }];
+  });
+}
+
+/** The longest of the data type prefixes that matches the key. */
+export const longestPrefix = (prefixes: readonly string[], key: string): string | undefined =>
+  prefixes.filter((prefix) => key.startsWith(prefix)).toSorted((a, b) => b.length - a.length)[0];
+
+/** Updates strategies for a key that is renamed, or removed if `to` is null. `draft` still has the old key. */
+export function renameKeyInStrategies(
+  draft: Scenario,
+  service: string,
+  from: string,
+  to: string | null,
+): Scenario {
+  const { initial, keys = {} } = draft.services[service]!;
+  const left = [
+    ...Object.keys(initial).filter((key) => key !== from),
+    ...(to === null ? [] : [to]),
+  ];
+  /** The prefixes that a setting now needs: the old one if any key still matches, plus the renamed key. */
+  const groupsNow = (group: string, all: readonly Setting[], own: Setting): string[] => {
+    const strategyPrefixes = all.flatMap(({ path }) => {
+      const [list, id, field, prefix] = path.split('.');
+      return list === 'services' && id === service && field === 'keys' ? (prefix ?? []) : [];
+    });
+    const prefixes = [...Object.keys(keys), ...strategyPrefixes];
+    const joins = to === null ? undefined : longestPrefix(prefixes, to);
+    // The key's new prefix group may already have the same setting.
+    const there = own.path.replace(`.keys.${group}.`, `.keys.${joins}.`);
+    const isSet = all.some(({ path, value }) => path === there && value === own.value);
+    const leaves = to !== null && longestPrefix(prefixes, from) === group && !isSet;
+    const stays = left.some((key) => key.startsWith(group));
+    return [...(stays ? [group] : []), ...(leaves ? [to] : [])];
+  };
+  return withSettings(draft, (setting, all) => {
+    const { path, value } = setting;
+    const [list, id, field, key = '', ...rest] = path.split('.');
+    if (list === 'services' && id === service && (field === 'initial' || field === 'keys')) {
+      const now = field === 'keys' ? groupsNow(key, all, setting) : key === from ? (to ?? []) : key;
+      return [now].flat().map((each) => ({
+        path: [list, id, field, each, ...rest].join('.'),
+        value,
+      }));
+    }
+    if (serviceOfKeyAt(draft, path, all) !== service) return [setting];
+    const now = renamed(value, (name) => (name === from ? to : name));
+    return now === null ? [] : [{ path, value: now }];
+  });
+}
+
+/** If the value at this path is a key, returns the service that the key belongs to. */
+function serviceOfKeyAt(
+  { clients, shown }: Scenario,
+  path: string,
+  all: readonly Setting[],
+): Setting['value'] | undefined {
+  const steps = path.split('.');
+  const [list, id] = steps;
+  if (!['key', 'keys'].includes(fieldOf(steps))) return undefined;
+  if (list !== 'clients' && list !== 'shown') return undefined;
+  const who = list === 'shown' ? list : `${list}.${id}`;
+  const said = all.findLast((each) => each.path === `${who}.service`);
+  if (said) return said.value;
+  if (list === 'shown') return shown?.service;
+  return (clients.find((each) => each.id === id) ?? clients[Number(id)])?.service;
+}
+
+type Bag = Readonly<Record<string, unknown>>;
+
+const isSame = (a: unknown, b: unknown): boolean =>
+  a !== null && typeof a === 'object' && 'id' in a
+    ? a.id === (b as Bag | null)?.['id']
+    : JSON.stringify(a) === JSON.stringify(b);
+
+/** The item's index after the edit, or null if it was removed. */
+function indexAfterEdit(
+  at: number,
+  before: readonly unknown[],
+  after: readonly unknown[],
+): number | null {
+  const item = before[at];
+  const stays = before.length === after.length;
+  if (stays && isSame(item, after[at])) return at;
+  const place = after.findIndex((other) => isSame(item, other));
+  if (place >= 0) return place;
+  // Not found but the length is unchanged, so the item was edited in place.
+  return stays ? at : null;
+}
+
+/** Rewrites a path so that it points to the same item after the edit. Null if the item was removed. */
+function pathAfterEdit(steps: readonly string[], before: unknown, after: unknown): string[] | null {
+  const [step, ...rest] = steps;
+  if (step === undefined) return [];
+  if (!before || !after || typeof before !== 'object' || typeof after !== 'object')
+    return [...steps];
+  const into = (whole: object, name: string): unknown =>
+    Array.isArray(whole)
+      ? (whole.find((item: Bag | null) => item?.['id'] === name) ?? whole[Number(name)])
+      : (whole as Bag)[name];
+  const isPlace =
+    Array.isArray(before) &&
+    Array.isArray(after) &&
+    /^\d+$/.test(step) &&
+    Number(step) < before.length &&
+    !before.some((item: Bag | null) => item?.['id'] === step);
+  const now = isPlace ? indexAfterEdit(Number(step), before, after) : step;
+  if (now === null) return null;
+  const left = pathAfterEdit(rest, into(before, step), into(after, String(now)));
+  return left && [String(now), ...left];
+}
+
+/** Updates array indexes in strategy paths after an edit. */
+export function syncStrategyIndexes(before: Scenario, after: Scenario): Scenario {
+  const named = Object.values(after.strategies ?? {}).flat();
+  if (!named.some(({ path }) => /\.\d+(\.|$)/.test(path))) return after;
+  return withSettings(after, ({ path, value }) => {
+    const now = pathAfterEdit(path.split('.'), before, after);
+    return now ? [{ path: now.join('.'), value }] : [];
+  });
+}

@@ -1,0 +1,93 @@
+/** Tracks which editor sections and items are expanded, by path. */
+import type { StoreApi } from 'zustand/vanilla';
+import type { Scenario } from '../../engine/index.ts';
+import { LISTS } from './edits.ts';
+
+export interface Unfolded {
+  readonly unfolded: ReadonlySet<string>;
+  /** Path of the field to focus once it is rendered. */
+  readonly wanted: string | null;
+}
+
+/** The section of each top-level field that has no section of its own name. */
+const SECTIONS: Readonly<Record<string, string>> = {
+  name: 'whole',
+  duration: 'whole',
+  detectionDelay: 'whole',
+  transport: 'whole',
+  paths: 'fibres',
+  remoteExtra: 'fibres',
+  crowd: 'clients',
+};
+
+/** The editor section that contains a path. */
+export function sectionOf(path: string): string {
+  const [first = ''] = path.split('.');
+  return Object.hasOwn(SECTIONS, first) ? SECTIONS[first]! : first;
+}
+
+export const LISTED = [...Object.values(LISTS), 'timeline'] as const;
+export type Listed = (typeof LISTED)[number];
+const isListed = (list: string): list is Listed => LISTED.some((each) => each === list);
+
+const identity = (item: object): string => ('id' in item ? String(item.id) : JSON.stringify(item));
+
+/** Items are expanded by index, so collapse those whose index an insertion or removal has shifted. */
+export function stillUnfolded(
+  unfolded: ReadonlySet<string>,
+  draft: Scenario,
+  next: Scenario,
+): ReadonlySet<string> {
+  const stands = (path: string): boolean => {
+    const [list = '', item] = path.split('.');
+    if (item === undefined || !isListed(list)) return true;
+    const before: readonly object[] = draft[list];
+    const after: readonly object[] = next[list];
+    if (before.length === after.length) return true;
+    const moved = before.findIndex((each, i) => !after[i] || identity(each) !== identity(after[i]));
+    return moved < 0 || Number(item) < moved;
+  };
+  const left = [...unfolded].filter(stands);
+  return left.length === unfolded.size ? unfolded : new Set(left);
+}
+
+export interface Unfolding {
+  readonly unfold: (path: string, open: boolean) => void;
+  /** Collapses all items but not sections. Used when the draft is replaced. */
+  readonly foldItems: () => void;
+  /** Expands the section and item that contain a field, and focuses the field. */
+  readonly goTo: (path: string) => void;
+  /** Expands and focuses a newly added item, collapsing the others in its list. */
+  readonly showNew: (item: string) => void;
+  readonly arrived: () => void;
+}
+
+export function unfolding({ setState }: Pick<StoreApi<Unfolded>, 'setState'>): Unfolding {
+  return {
+    unfold: (path, open) =>
+      setState((now) => {
+        if (now.unfolded.has(path) === open) return now;
+        const next = new Set(now.unfolded);
+        if (open) next.add(path);
+        else next.delete(path);
+        return { unfolded: next };
+      }),
+    foldItems: () =>
+      setState(({ unfolded }) => ({
+        unfolded: new Set([...unfolded].filter((path) => !path.includes('.'))),
+      })),
+    goTo: (path) =>
+      setState(({ unfolded }) => {
+        const [list, item] = path.split('.');
+        const within = [sectionOf(path), ...(item === undefined ? [] : [`${list}.${item}`])];
+        return { wanted: path, unfolded: new Set([...unfolded, ...within]) };
+      }),
+    showNew: (item) =>
+      setState(({ unfolded }) => {
+        const list = sectionOf(item);
+        const others = [...unfolded].filter((path) => !path.startsWith(`${list}.`));
+        return { wanted: item, unfolded: new Set([...others, list, item]) };
+      }),
+    arrived: () => setState({ wanted: null }),
+  };
+}

@@ -1,0 +1,121 @@
+/**
+ * Backs "Show it to me": a worker tries random runs with an injected bug until one violates a property. That run
+ * opens just before the violation, plays up to it and pauses.
+ */
+import { createStore } from 'zustand/vanilla';
+import type { StoreApi } from 'zustand/vanilla';
+import { isSameRunPart } from '../../engine/index.ts';
+import type { Micros, Run } from '../../engine/index.ts';
+import { encodeLink } from '../../share/link.ts';
+import { openTrial } from '../../worker/batch/client.ts';
+import type { OpenTrial } from '../../worker/batch/client.ts';
+import type { BugSearchResult, FromTrial } from '../../worker/batch/messages.ts';
+import type { App } from '../state/app.ts';
+import type { InjectedBugName } from '../run/bugs.ts';
+
+export type { BugSearchResult } from '../../worker/batch/messages.ts';
+
+export interface BugSearchState {
+  /** The injected bug being searched for, or null if idle. */
+  readonly mistake: InjectedBugName | null;
+  /** Number of runs tried so far. */
+  readonly runs: number;
+  /** True once a failing run is found and is being shrunk. */
+  readonly broken: boolean;
+  /** Why the last search failed: 'none' if no run violated the property, 'broke' on an error. */
+  readonly failed: 'none' | 'broke' | null;
+}
+
+/** Notices shown when a failing run is found (`coming`) and when playback reaches the violation (`now`). */
+export interface BugSearchText {
+  readonly coming: (runs: number, promise: string) => string;
+  readonly now: (caught: BugSearchResult) => string;
+}
+
+export interface BugSearch {
+  readonly store: StoreApi<BugSearchState>;
+  readonly begin: (bug: InjectedBugName, text: BugSearchText) => void;
+  readonly stop: () => void;
+}
+
+const NOTHING: BugSearchState = { mistake: null, runs: 0, broken: false, failed: null };
+
+/** Lead-in before the violation, long enough to see the healthy state. */
+const BEFORE: Micros = 2_000_000;
+
+const isOf = ({ seed, settings }: Run, { run }: BugSearchResult): boolean =>
+  seed === run.seed && isSameRunPart(settings, run.settings);
+
+/** Pauses playback at the violation, unless the run is replaced first. */
+function holdAt(app: App, caught: BugSearchResult, story: string): void {
+  let shown = false;
+  const stop = app.store.subscribe(({ run, playhead, replaying }) => {
+    const here = isOf(run, caught);
+    if (here && !shown) shown = true;
+    else if (shown && !here) stop();
+    if (!here || replaying !== null || playhead < caught.breach.at) return;
+    stop();
+    app.actions.play(false);
+    // Open the inspector, which shows the replica's incomplete log.
+    if (caught.breach.evidence?.kind === 'lacks-committed')
+      app.actions.inspect(caught.breach.evidence.host);
+    app.store.setState({ notice: { key: 'told', parameters: { story } } });
+  });
+}
+
+export function createBugSearch(app: App, open: OpenTrial): BugSearch {
+  const store = createStore<BugSearchState>(() => NOTHING);
+  /** Next seed per bug, so that a repeated search finds a different run. */
+  const next = new Map<InjectedBugName, number>();
+  let close: (() => void) | null = null;
+
+  const end = (state: Partial<BugSearchState>): void => {
+    close?.();
+    close = null;
+    store.setState({ ...NOTHING, ...state });
+  };
+
+  const show = (caught: BugSearchResult, runs: number, { coming, now }: BugSearchText): void => {
+    const link = encodeLink({ run: caught.run, playhead: Math.max(0, caught.breach.at - BEFORE) });
+    if (!link.ok) {
+      end({ failed: 'broke' });
+      return;
+    }
+    end({});
+    app.actions.openLink(link.value, coming(runs, caught.promise));
+    holdAt(app, caught, now(caught));
+  };
+
+  const begin = (bug: InjectedBugName, text: BugSearchText): void => {
+    end({ mistake: bug });
+    const from = next.get(bug) ?? 1;
+    const onMessage = (message: FromTrial): void => {
+      // Ignore messages that arrive after the search was cancelled.
+      if (store.getState().mistake !== bug) return;
+      if (message.kind === 'none') end({ failed: 'none' });
+      else if (message.kind === 'caught') {
+        next.set(bug, message.caught.seed + 1);
+        show(message.caught, store.getState().runs, text);
+      } else if (message.kind !== 'sampled')
+        store.setState({ runs: message.runs, broken: message.kind === 'broken' });
+    };
+    const died = (): void => end({ failed: 'broke' });
+    try {
+      close = open({ kind: 'hunt', mistake: bug, from }, onMessage, died);
+    } catch {
+      // Workers are unavailable.
+      died();
+    }
+  };
+
+  return { store, begin, stop: () => end({}) };
+}
+
+const searches = new WeakMap<App, BugSearch>();
+
+/** The app's single bug search, created on first use. */
+export function bugSearchOf(app: App, open = openTrial): BugSearch {
+  let search = searches.get(app);
+  if (!search) searches.set(app, (search = createBugSearch(app, open)));
+  return search;
+}

@@ -1,0 +1,341 @@
+/**
+ * Store for the space-time diagram. Its worker opens and closes with the panel and handles one request at a time,
+ * so heavy traffic lowers the diagram's refresh rate without slowing the run.
+ */
+import { createStore } from 'zustand/vanilla';
+import type { StoreApi } from 'zustand/vanilla';
+import type {
+  FoundViolation,
+  MessageClass,
+  Micros,
+  OperationId,
+  Run,
+  Scenario,
+} from '../../engine/index.ts';
+import { mainService } from '../../worker/run/groups.ts';
+import { focusOf, focusOptions } from '../../worker/run/focus.ts';
+import { openDiagramWorker } from '../../worker/space-time/client.ts';
+import type { OpenDiagramWorker, DiagramChannel } from '../../worker/space-time/client.ts';
+import type {
+  DiagramSelection,
+  FromDiagramWorker,
+  DiagramFilter,
+  Diagram,
+} from '../../worker/space-time/messages.ts';
+import { REACH } from '../../worker/space-time/time.ts';
+import type { App } from '../state/app.ts';
+import { hasSameScenario } from '../compare/sync-run.ts';
+import type { State } from '../state/state.ts';
+
+export type * from '../../worker/space-time/messages.ts';
+
+/** The user's diagram settings, which persist while the panel is closed. */
+export interface DiagramSettings {
+  /** Length of simulated time shown, not counting idle stretches. */
+  readonly span: Micros;
+  /** End time of the diagram, or null to follow the playhead. */
+  readonly end: Micros | null;
+  readonly kinds: readonly MessageClass[];
+  readonly line: number | null;
+  readonly operation: OperationId;
+  readonly folded: boolean;
+  readonly chosen: DiagramSelection | null;
+  /** Clients that get a lifeline in addition to the default ones. */
+  readonly guests: readonly number[];
+}
+
+export interface DiagramStoreState extends DiagramSettings {
+  /** The latest diagram, or null if there is none yet. */
+  readonly woven: Diagram | null;
+  /** How far the worker has simulated towards the requested diagram; null when done. */
+  readonly reached: Micros | null;
+  readonly failed: boolean;
+}
+
+export interface DiagramStore {
+  readonly store: StoreApi<DiagramStoreState>;
+  /** Starts updating the diagram. Returns a function that stops it. */
+  readonly open: () => () => void;
+  readonly set: (settings: Partial<DiagramSettings>) => void;
+  /** Restores the default settings, but keeps the selection. */
+  readonly reset: () => void;
+}
+
+/** All message classes except heartbeats, which never stop. */
+const KINDS: readonly MessageClass[] = ['request', 'copy', 'answer', 'vote', 'repair'];
+/** Default span. A payment in the `mumbai` scenario takes about 100 ms. */
+export const SPAN: Micros = 400_000;
+export const SPAN_MIN: Micros = 50_000;
+export const SPAN_MAX: Micros = 12_800_000;
+/** Maximum number of lifelines (replicas and clients), so that names are legible on a projector. */
+const MOST_LINES = 15;
+const LEAST_PEOPLE = 4;
+
+const FRESH: DiagramSettings = {
+  span: SPAN,
+  end: null,
+  kinds: KINDS,
+  line: null,
+  operation: 0,
+  folded: true,
+  chosen: null,
+  guests: [],
+};
+
+/** Clients that get a lifeline: all if they fit, otherwise the manually driven ones. */
+export function diagramClients(scenario: Scenario): readonly number[] {
+  const { clients } = scenario;
+  const most = Math.max(LEAST_PEOPLE, MOST_LINES - mainService(scenario).hosts.length);
+  const focused = focusOptions(scenario).length > 1 ? focusOf(scenario).service : null;
+  const all = clients
+    .map((client, index) => ({ index, phone: client.workload === undefined, of: client.service }))
+    .filter(({ of }) => focused === null || of === focused);
+  const phones = all.filter(({ phone }) => phone);
+  const shown = all.length <= most ? all : phones.length > 0 ? phones : all;
+  return shown.slice(0, most).map(({ index }) => index);
+}
+
+type Shown = Pick<State, 'playhead' | 'frontier'>;
+type Now = Shown & Pick<State, 'run' | 'scenario' | 'slice'>;
+
+/** The latest time that the diagram may show: never beyond what has been played. */
+export const shownUntil = ({ playhead, frontier }: Shown): Micros => Math.max(playhead, frontier);
+
+/** Time shown after the last activity, to include its effects. */
+const LINGERS: Micros = 1_000_000;
+
+/** End time that keeps the last activity in view after a long idle period; otherwise null. */
+export function lastScene({ playhead, run, scenario, slice }: Now): Micros | null {
+  const asked = slice.operations.at(-1);
+  if (asked?.outcome === null) return null;
+  const acts = [...scenario.timeline, ...run.interventions].map(({ at }) => at);
+  const last = [...acts, asked?.finishedAt ?? 0]
+    .filter((at) => at <= playhead)
+    .reduce((latest, at) => Math.max(latest, at), 0);
+  return playhead - last > REACH / 2 ? last + LINGERS : null;
+}
+
+/** The diagram's end time. It stays put if the user seeks back within the visible range. */
+function endOf({ end, woven }: DiagramStoreState, now: Now): Micros {
+  const { playhead } = now;
+  const last = shownUntil(now);
+  if (end !== null) return Math.min(end, last);
+  const from = woven?.stretches[0]?.from ?? Infinity;
+  const before = woven?.sight.until ?? 0;
+  if (from <= playhead && playhead <= before && before <= last) return before;
+  return lastScene(now) ?? playhead;
+}
+
+/** Maximum number of worker restarts. */
+const MOST_DEATHS = 3;
+/** Watchdog timeout. The worker reports progress many times a second, but building a diagram takes longer. */
+const SILENCE_MS = 10_000;
+/** Caps the pause between requests, since a slow first diagram does not predict the next. */
+const REST_MAX_MS = 800;
+
+class DiagramRequester {
+  private readonly app: App;
+  private readonly store: StoreApi<DiagramStoreState>;
+  private readonly openLine: OpenDiagramWorker;
+  private readonly wallMs: () => number;
+  /** Null before the first request and after a crash; the next request opens a new worker. */
+  private line: DiagramChannel | null = null;
+  private deaths = 0;
+  private run: Run | null = null;
+  /** True if the settings changed while a request was in flight. */
+  private urgent = false;
+  /** The in-flight request, as JSON. */
+  private asked: string | null = null;
+  private answered: string | null = null;
+  private askedMs = 0;
+  private restsUntilMs = 0;
+  private resting: ReturnType<typeof setTimeout> | undefined;
+  private silence: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(
+    app: App,
+    store: StoreApi<DiagramStoreState>,
+    openLine: OpenDiagramWorker,
+    wallMs: () => number,
+  ) {
+    this.app = app;
+    this.store = store;
+    this.openLine = openLine;
+    this.wallMs = wallMs;
+  }
+
+  close(): void {
+    clearTimeout(this.resting);
+    clearTimeout(this.silence);
+    this.line?.close();
+    this.line = null;
+  }
+
+  private connect(): DiagramChannel {
+    // Ignore messages from a worker that was closed or replaced.
+    const line = this.openLine(
+      (message) => {
+        if (this.line === line) this.onMessage(message);
+      },
+      () => {
+        if (this.line === line) this.restartWorker();
+      },
+    );
+    return line;
+  }
+
+  /** Replaces a worker that crashed or stopped responding. */
+  private restartWorker(): void {
+    clearTimeout(this.silence);
+    this.deaths += 1;
+    this.line?.close();
+    this.line = this.run = this.asked = this.answered = null;
+    if (this.deaths > MOST_DEATHS) this.store.setState({ failed: true, reached: null });
+    else this.ask();
+  }
+
+  private armWatchdog(): void {
+    clearTimeout(this.silence);
+    this.silence = setTimeout(() => this.restartWorker(), SILENCE_MS);
+  }
+
+  /**
+   * Throttled refresh as the run advances. Waits twice as long as the last diagram took, so that on a small
+   * machine most CPU time goes to the run.
+   */
+  follow(): void {
+    if (this.asked !== null || this.resting !== undefined) return;
+    const wait = this.restsUntilMs - this.wallMs();
+    if (wait <= 0) this.ask();
+    else this.resting = setTimeout(() => this.ask(), wait);
+  }
+
+  /** Requests the current diagram, unless it is up to date or a request is in flight. */
+  ask(): void {
+    clearTimeout(this.resting);
+    this.resting = undefined;
+    this.urgent = this.asked !== null;
+    if (this.urgent || this.deaths > MOST_DEATHS) return;
+    this.line ??= this.connect();
+    const state = this.app.store.getState();
+    const diagramState = this.store.getState();
+    const { span, kinds, line, operation, folded, chosen } = diagramState;
+    const until = endOf(diagramState, state);
+    const people = [...new Set([...diagramClients(state.scenario), ...diagramState.guests])];
+    const { service, key } = focusOf(state.scenario);
+    const isOneOfSeveral = focusOptions(state.scenario).length > 1;
+    const filter: DiagramFilter = {
+      until,
+      span,
+      people,
+      kinds,
+      line,
+      operation,
+      folded,
+      chosen,
+      ...(isOneOfSeveral && { shown: { service, key } }),
+    };
+    const question = JSON.stringify(filter);
+    if (state.run !== this.run) {
+      this.run = state.run;
+      this.line.ask({ kind: 'run', run: state.run });
+    } else if (question === this.answered) return;
+    this.asked = question;
+    this.askedMs = this.wallMs();
+    this.line.ask({ kind: 'look', sight: filter });
+    this.armWatchdog();
+  }
+
+  private onMessage(message: FromDiagramWorker): void {
+    if (message.kind === 'reached') {
+      this.armWatchdog();
+      this.store.setState({ reached: message.time });
+      return;
+    }
+    if (message.kind === 'written') return;
+    clearTimeout(this.silence);
+    this.answered = this.asked;
+    this.asked = null;
+    const now = this.wallMs();
+    this.restsUntilMs = now + Math.min(REST_MAX_MS, 2 * (now - this.askedMs));
+    if (message.kind === 'failed') this.store.setState({ failed: true, reached: null });
+    else this.store.setState({ woven: message.woven, reached: null, failed: false });
+    if (this.urgent) this.ask();
+    else this.follow();
+  }
+}
+
+function createDiagramStore(
+  app: App,
+  openLine: OpenDiagramWorker,
+  wallMs: () => number,
+): DiagramStore {
+  const store = createStore<DiagramStoreState>(() => ({
+    ...FRESH,
+    woven: null,
+    reached: null,
+    failed: false,
+  }));
+  let requester: DiagramRequester | null = null;
+  return {
+    store,
+    open: () => {
+      const mine = new DiagramRequester(app, store, openLine, wallMs);
+      requester = mine;
+      const leave = app.store.subscribe((now, before) => {
+        const isSame = now.scenario.shown === before.scenario.shown;
+        if (!hasSameScenario(now.run, before.run) || !isSame) {
+          // The scenario or focus changed, so the old selection is invalid.
+          store.setState({ ...FRESH, woven: null });
+        }
+        if (now.playhead !== before.playhead || now.run !== before.run || !isSame) mine.follow();
+      });
+      mine.ask();
+      return () => {
+        leave();
+        mine.close();
+        if (requester === mine) requester = null;
+        store.setState({ woven: null, reached: null, failed: false });
+      };
+    },
+    set: (settings) => {
+      store.setState(settings);
+      requester?.ask();
+    },
+    reset: () => {
+      store.setState({ ...FRESH, chosen: store.getState().chosen });
+      requester?.ask();
+    },
+  };
+}
+
+const diagrams = new WeakMap<App, DiagramStore>();
+
+/** Time shown after a violation, to include its effects. */
+const AFTERWARDS: Micros = 100_000;
+
+/** Points the diagram at the operations that prove a violation. Null makes it follow the run again. */
+export function focusDiagramOn(app: App, violation: FoundViolation | null): void {
+  const { set } = diagramStoreOf(app);
+  if (!violation) {
+    set({ end: null, guests: [] });
+    return;
+  }
+  const { blame, operations, time } = violation;
+  const involved = app.store
+    .getState()
+    .slice.operations.filter(({ id }) => operations.includes(id));
+  const guests = [...new Set(involved.map(({ client }) => client))];
+  set({ chosen: { kind: 'operation', id: blame }, end: time + AFTERWARDS, guests });
+}
+
+/** The app's single space-time diagram store, created on first use. */
+export function diagramStoreOf(
+  app: App,
+  openLine = openDiagramWorker,
+  wallMs = (): number => performance.now(),
+): DiagramStore {
+  let diagram = diagrams.get(app);
+  if (!diagram) diagrams.set(app, (diagram = createDiagramStore(app, openLine, wallMs)));
+  return diagram;
+}

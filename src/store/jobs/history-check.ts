@@ -1,0 +1,233 @@
+/**
+ * Checks user-supplied history files in a worker. The state lives outside the app store, so closing the panel
+ * neither cancels a check nor discards results, and the current run is unaffected.
+ */
+import { createStore } from 'zustand/vanilla';
+import type { StoreApi } from 'zustand/vanilla';
+import type { RecordedModel } from '../../engine/index.ts';
+import { decoded } from '../../scenario-io/decode.ts';
+import { openJudge } from '../../worker/check/client.ts';
+import type { OpenJudge } from '../../worker/check/client.ts';
+import type {
+  CheckFailure,
+  FileQuestion,
+  HistoryFinding,
+  FromJudge,
+  JudgedHistory,
+  HistoryReport,
+} from '../../worker/check/messages.ts';
+import type { App } from '../state/app.ts';
+import { CheckerSlot } from './checker-slot.ts';
+
+export type {
+  Explanation,
+  HistoryFinding,
+  JudgedHistory,
+  JudgedRecord,
+} from '../../worker/check/messages.ts';
+
+/** Fractions (0..1) of the file read and of the current history's explanation. */
+export interface HistoryCheckProgress {
+  readonly read: number;
+  readonly explained: number;
+}
+
+export interface HistoryCheckState {
+  /** The file being checked or last checked, or null. */
+  readonly file: File | null;
+  /** Null when no check is running. */
+  readonly progress: HistoryCheckProgress | null;
+  /** True if the user cancelled, so the results are incomplete. */
+  readonly stopped: boolean;
+  readonly failure: CheckFailure | null;
+  /** Results in file order, limited to the first few of each verdict. */
+  readonly histories: readonly JudgedHistory[];
+  readonly counts: Readonly<Record<HistoryFinding, number>>;
+  /** Position of the history whose details are shown, or null to show the list. */
+  readonly chosen: number | null;
+  /** The history that was selected before returning to the list. */
+  readonly left: number | null;
+  /** Progress of rechecking the selected history against all consistency models, or as another model. */
+  readonly again: HistoryCheckProgress | null;
+  /** The properties that the selected history satisfies and violates; null until known. */
+  readonly promises: HistoryReport | null;
+}
+
+export interface HistoryCheck {
+  readonly store: StoreApi<HistoryCheckState>;
+  readonly check: (file: File) => void;
+  readonly stop: () => void;
+  /** Discards the file and its results. */
+  readonly putAway: () => void;
+  readonly choose: (place: number | null) => void;
+  /** Rechecks the selected history against the given model. */
+  readonly judgeAs: (model: RecordedModel) => void;
+}
+
+const NOTHING: HistoryCheckState = {
+  file: null,
+  progress: null,
+  stopped: false,
+  failure: null,
+  histories: [],
+  counts: { violated: 0, broken: 0, unknown: 0, ok: 0 },
+  chosen: null,
+  left: null,
+  again: null,
+  promises: null,
+};
+const BEGUN: HistoryCheckProgress = { read: 0, explained: 0 };
+
+/**
+ * Runs one file request in a worker. `onEnd` gets null on success. If the worker dies, which may be unrelated to
+ * the file, `again` retries once.
+ */
+function askAbout(
+  slot: CheckerSlot,
+  question: FileQuestion,
+  onNews: (message: FromJudge) => void,
+  onEnd: (failure: CheckFailure | null) => void,
+  again: (() => void) | null,
+): void {
+  const ask = slot.take(
+    (message) => {
+      if (message.kind !== 'done' && message.kind !== 'failed') {
+        onNews(message);
+        return;
+      }
+      slot.leave();
+      onEnd(message.kind === 'failed' ? message.why : null);
+    },
+    again ?? (() => onEnd('broke')),
+  );
+  ask(question);
+}
+
+export function createHistoryCheck(open: OpenJudge): HistoryCheck {
+  const store = createStore<HistoryCheckState>(() => NOTHING);
+  const all = new CheckerSlot(open);
+  const one = new CheckerSlot(open);
+
+  const check = (file: File, again = false): void => {
+    one.leave();
+    store.setState({ ...NOTHING, file, progress: BEGUN });
+    const question = { kind: 'file', file, name: file.name, model: null, only: null } as const;
+    askAbout(
+      all,
+      question,
+      (message) => {
+        if (message.kind !== 'judged') return;
+        const { histories, counts, read, explained } = message;
+        store.setState((now) => ({
+          progress: { read, explained },
+          histories: histories.length > 0 ? [...now.histories, ...histories] : now.histories,
+          counts,
+        }));
+      },
+      (failure) => {
+        store.setState({ progress: null, failure });
+        // Select the history automatically if it is the only one.
+        const [only, ...others] = store.getState().histories;
+        if (only && others.length === 0) choose(only.place);
+      },
+      again ? null : () => check(file, true),
+    );
+  };
+
+  /** Checks one history in detail, optionally as another model, by rereading the file up to it. */
+  const checkInDetail = (place: number, model: RecordedModel | null, again = false): void => {
+    const { file } = store.getState();
+    if (!file) return;
+    store.setState({ chosen: place, again: BEGUN, promises: null });
+    const question = { kind: 'file', file, name: file.name, model, only: place } as const;
+    askAbout(
+      one,
+      question,
+      (message) => {
+        if (message.kind === 'promises') store.setState({ promises: message.promises });
+        if (message.kind !== 'judged') return;
+        const { histories, read, explained } = message;
+        const [judged] = histories;
+        store.setState((now) => ({
+          again: { read, explained },
+          ...(judged ? replaced(now, judged) : {}),
+        }));
+      },
+      (failure) => store.setState({ again: null, failure }),
+      again ? null : () => checkInDetail(place, model, true),
+    );
+  };
+
+  const choose = (chosen: number | null): void => {
+    one.leave();
+    store.setState((now) => ({ chosen, left: now.chosen, again: null, promises: null }));
+    const history = store.getState().histories.find(({ place }) => place === chosen);
+    if (history && history.finding !== 'broken') checkInDetail(history.place, modelOf(history));
+  };
+
+  return {
+    store,
+    check: (file) => check(file),
+    stop: () => {
+      all.leave();
+      store.setState({ progress: null, stopped: true });
+    },
+    putAway: () => {
+      all.leave();
+      one.leave();
+      store.setState(NOTHING);
+    },
+    choose,
+    judgeAs: (model) => {
+      const { chosen } = store.getState();
+      if (chosen !== null) checkInDetail(chosen, model);
+    },
+  };
+}
+
+/** The model that the history was last checked as, or null if the file names its own. */
+function modelOf({ fits, judged }: JudgedHistory): RecordedModel | null {
+  const model = judged.kind === 'history' ? judged.judgement.model : null;
+  return fits.find((each) => each === model) ?? null;
+}
+
+/** Replaces a history's result and updates the counts. Keeps `fits`, which only the first check computes. */
+function replaced(
+  { histories, counts }: HistoryCheckState,
+  again: JudgedHistory,
+): Partial<HistoryCheckState> {
+  const before = histories.find(({ place }) => place === again.place);
+  if (!before) return {};
+  const now = { ...again, fits: before.fits };
+  const others = { ...counts, [before.finding]: counts[before.finding] - 1 };
+  return {
+    histories: histories.map((each) => (each === before ? now : each)),
+    counts: { ...others, [now.finding]: others[now.finding] + 1 },
+  };
+}
+
+const checks = new WeakMap<App, HistoryCheck>();
+
+/** Bytes read to detect a file's type. */
+const BEGINNING = 4096;
+
+/** What somebody let go over the page: a scenario, a system or a run is opened, anything else is checked. */
+export async function openDroppedFile(app: App, file: File): Promise<void> {
+  const beginning = /\.json[c5]?$/i.test(file.name)
+    ? decoded(new Uint8Array(await file.slice(0, BEGINNING).arrayBuffer()))
+    : '';
+  if (/(?:^|[{,])\s*["“']?(?:scenario|sites|scoreboard|readings)["”']?\s*:/m.test(beginning)) {
+    app.actions.openPanel(null);
+    await app.actions.openTextFile(file);
+    return;
+  }
+  historyCheckOf(app).check(file);
+  app.actions.openPanel('histories');
+}
+
+/** The app's single history checker, created on first use. */
+export function historyCheckOf(app: App, open = openJudge): HistoryCheck {
+  let judge = checks.get(app);
+  if (!judge) checks.set(app, (judge = createHistoryCheck(open)));
+  return judge;
+}

@@ -1,0 +1,107 @@
+/**
+ * Rechecks the current run against every consistency model as it plays. Runs in a worker, throttled to a small
+ * share of one core.
+ */
+import { convergenceStatusOf } from '../../engine/index.ts';
+import type {
+  ReplicaConvergence,
+  Micros,
+  Mode,
+  OperationRecord,
+  Scenario,
+} from '../../engine/index.ts';
+import { openJudge } from '../../worker/check/client.ts';
+import type { OpenJudge } from '../../worker/check/client.ts';
+import type { HistoryReport } from '../../worker/check/messages.ts';
+import type { App } from '../state/app.ts';
+import { CheckerSlot } from './checker-slot.ts';
+import { mainServiceOf, currentMode } from '../run/main-service.ts';
+import { sendOperations } from './run-file.ts';
+
+/** The pause between checks is at least `REST_MS`, and `REST_TIMES` as long as the last check. */
+const REST_MS = 1000;
+const REST_TIMES = 4;
+
+export interface RunConsistencyReport {
+  /** The history that was checked. Proofs refer to operations by index into it. */
+  readonly operations: readonly OperationRecord[];
+  readonly at: Micros;
+  readonly promises: HistoryReport;
+}
+
+/** The inputs of a check. Time passing alone does not trigger a recheck. */
+interface CheckInputs {
+  readonly operations: readonly OperationRecord[];
+  readonly copies: ReplicaConvergence;
+  readonly scenario: Scenario;
+}
+
+function checkInputs(app: App): CheckInputs {
+  const state = app.store.getState();
+  const { slice, scenario } = state;
+  const { operations, time: now, cuts, faults } = slice;
+  const replicas = app.frame()?.replicas ?? [];
+  // Only the focused service can have switched mode.
+  const { id: main } = mainServiceOf(scenario);
+  const mode = (id: string): Mode =>
+    id === main ? currentMode(state) : scenario.services[id]!.mode;
+  const snapshot = { now, scenario, mode, cuts: Object.values(cuts), faults, replicas };
+  return { operations, copies: convergenceStatusOf(snapshot, slice), scenario };
+}
+
+const isSame = (a: CheckInputs, b: CheckInputs): boolean =>
+  a.operations === b.operations && JSON.stringify(a.copies) === JSON.stringify(b.copies);
+
+/** Calls `onReport` with each result, or with null if the worker fails. Returns a function that stops watching. */
+export function watchConsistency(
+  app: App,
+  onReport: (report: RunConsistencyReport | null) => void,
+  open: OpenJudge = openJudge,
+): () => void {
+  const slot = new CheckerSlot(open);
+  let asked: CheckInputs | null = null;
+  let at: Micros = 0;
+  let askedMs = 0;
+  let busy = false;
+  let rest: ReturnType<typeof setTimeout> | undefined;
+
+  const goOn = (): void => {
+    busy = false;
+    checkIfChanged();
+  };
+  const startWorker = (died: () => void): ReturnType<CheckerSlot['take']> =>
+    slot.take((message) => {
+      if (message.kind !== 'promises' || !asked) return;
+      onReport({ operations: asked.operations, at, promises: message.promises });
+      const tookMs = performance.now() - askedMs;
+      rest = setTimeout(goOn, Math.max(REST_MS, REST_TIMES * tookMs));
+    }, died);
+  // A worker may die for unrelated reasons, so retry once with a new one and resend everything.
+  let ask = startWorker(() => {
+    clearTimeout(rest);
+    ask = startWorker(() => onReport(null));
+    asked = null;
+    goOn();
+  });
+  const checkIfChanged = (): void => {
+    if (busy) return;
+    const now = checkInputs(app);
+    if (asked && isSame(asked, now)) return;
+    busy = true;
+    const known = asked?.operations ?? [];
+    asked = now;
+    at = app.store.getState().slice.time;
+    const send = ask;
+    void sendOperations(send, known, now.operations).then(() => {
+      askedMs = performance.now();
+      send({ kind: 'climb', copies: now.copies, scenario: now.scenario });
+    });
+  };
+  const unsubscribe = app.store.subscribe(checkIfChanged);
+  checkIfChanged();
+  return () => {
+    unsubscribe();
+    clearTimeout(rest);
+    slot.leave();
+  };
+}

@@ -1,0 +1,116 @@
+/**
+ * The opening as a list of steps. Each plays simulated time up to a gate, then waits for its facts, its reading
+ * time and any user action that it prompts for.
+ */
+import type { Micros } from '../../engine/index.ts';
+import type { UntimedIntervention } from '../../worker/run/messages.ts';
+import type { RunSummary } from '../../worker/run/slice-types.ts';
+import type { OpeningPrompt, Beat, OpeningFacts } from '../state/state.ts';
+
+const FIRST_AMOUNT = 100;
+export const ASHA_AMOUNT = 400;
+const RAVI_AMOUNT = 300;
+/** Idle time after which a prompt is repeated. */
+export const IDLE_MS = 8000;
+const ms = (count: number): Micros => count * 1000;
+
+export interface OpeningScriptStep {
+  readonly beat: Beat;
+  /** The user action that ends the step, or null if the step ends by itself. */
+  readonly asked: OpeningPrompt | null;
+  /** A scripted intervention applied at the start of the step. */
+  readonly act?: UntimedIntervention;
+  /** Simulated time to play before pausing. 'same-moment' plays to where the first mode stopped. */
+  readonly plays: Micros | 'same-moment';
+  /** Reading time in ms, counted from when the step's facts are known. Infinity waits for a press. */
+  readonly reads: number;
+  /** Condition to wait for at the gate. */
+  readonly until?: (facts: OpeningFacts, slice: RunSummary) => boolean;
+}
+
+function pay(client: string, amount: number): UntimedIntervention {
+  return {
+    kind: 'invoke',
+    client,
+    act: { kind: 'change', key: 'wallet', change: { kind: 'pay', amount } },
+  };
+}
+
+export const ASHA_PAYS: UntimedIntervention = pay('asha', ASHA_AMOUNT);
+
+export const OPENING_STEPS: readonly OpeningScriptStep[] = [
+  { beat: 'hello', asked: null, plays: 0, reads: 900 },
+  // Start an animation before the first sentence is read, so that the page does not look frozen.
+  { beat: 'hello', asked: null, act: pay('asha', FIRST_AMOUNT), plays: ms(40), reads: 0 },
+  {
+    beat: 'agree',
+    asked: null,
+    plays: ms(210),
+    reads: 0,
+    until: ({ first }) => first !== null && first.outcome !== null,
+  },
+  {
+    beat: 'agree',
+    asked: null,
+    act: { kind: 'invoke', client: 'ravi', act: { kind: 'check', key: 'wallet' } },
+    plays: ms(150),
+    // Short, because the first two sentences were already visible during the payment.
+    reads: 1500,
+    until: ({ check }) => check !== null && check.outcome !== null,
+  },
+  { beat: 'cut', asked: 'cut', plays: 0, reads: 0 },
+  {
+    beat: 'parted',
+    asked: null,
+    plays: ms(1000),
+    reads: 500,
+    until: (_, slice) => slice.groups.length > 1,
+  },
+  { beat: 'ask', asked: 'pay', plays: 0, reads: 0 },
+  {
+    beat: 'refused',
+    asked: null,
+    plays: ms(100),
+    reads: 0,
+    until: ({ asha }) => asha !== null && asha.outcome !== null,
+  },
+  { beat: 'refused', asked: null, plays: 0, reads: 2000 },
+  {
+    beat: 'refused',
+    asked: null,
+    act: pay('ravi', RAVI_AMOUNT),
+    plays: ms(300),
+    reads: 4000,
+    until: ({ ravi }) => ravi !== null && ravi.outcome !== null,
+  },
+  { beat: 'rule', asked: 'rule', plays: 0, reads: 0 },
+  {
+    beat: 'replay',
+    asked: null,
+    plays: 'same-moment',
+    reads: 500,
+    until: ({ ashaAgain, raviAgain }) =>
+      ashaAgain !== null &&
+      ashaAgain.outcome !== null &&
+      raviAgain !== null &&
+      raviAgain.outcome !== null,
+  },
+  {
+    beat: 'verdict',
+    asked: null,
+    plays: 0,
+    reads: 6000,
+    until: ({ contradiction }) => contradiction !== null,
+  },
+  { beat: 'repair', asked: 'repair', plays: 0, reads: 0 },
+  {
+    beat: 'repair',
+    asked: null,
+    plays: ms(1200),
+    reads: 0,
+    until: ({ settled }) => settled !== null,
+  },
+  // Wait for a press, because the end card covers the map and a presenter may still be talking.
+  { beat: 'settled', asked: null, plays: 0, reads: Infinity },
+  { beat: 'end', asked: 'doors', plays: 0, reads: 0 },
+];

@@ -1,0 +1,14 @@
+import type { Language } from '../state/state.ts';
+
+/**
+ * The first supported browser language, or null. The script in index.html makes the same choice, in order to hide
+ * the English first frame.
+ */
+export function preferredLanguage(languages: readonly string[]): Language | null {
+  for (const tag of languages) {
+    if (/^hi-Latn/i.test(tag)) return 'hi-Latn';
+    const [spoken] = /^(?:en|hi)(?=-|$)/i.exec(tag) ?? [];
+    if (spoken) return spoken.toLowerCase() as 'en' | 'hi';
+  }
+  return null;
+}

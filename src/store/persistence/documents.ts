@@ -1,0 +1,171 @@
+/** Opens share links and files as runs, and serializes the current run. */
+import {
+  differencesSince,
+  ENGINE_REVISION,
+  resolveScenario,
+  writtenScenario,
+} from '../../engine/index.ts';
+import type { Micros, Problem, Run } from '../../engine/index.ts';
+import { decoded } from '../../scenario-io/decode.ts';
+import { scenarioWarnings, duplicateFieldWarnings } from '../../scenario-io/warnings.ts';
+import { BYTES_MAX, TOO_LONG, lineOfField, readRunFile } from '../../scenario-io/run-file.ts';
+import type { RunFile } from '../../scenario-io/run-file.ts';
+import { LINK_DEFAULTS, decodeLink } from '../../share/link.ts';
+import type { LinkContent, LinkProblem } from '../../share/link.ts';
+import { CURTAIN } from '../run/first-run.ts';
+import { RUN_END } from '../run/pacing.ts';
+import type { Notice, State, TextFile } from '../state/state.ts';
+import { readShortFragment } from './short-address.ts';
+
+export interface OpenFailure {
+  readonly ok: false;
+  readonly notice: Notice;
+}
+export type OpenResult =
+  | {
+      readonly ok: true;
+      readonly link: LinkContent;
+      /** A warning about implausible values in the file, or about its migration. */
+      readonly doubt?: Notice;
+    }
+  | OpenFailure;
+
+/**
+ * Builds a 'link' or 'file' notice with the problem's kind, field and parameters, plus the ids of the items
+ * involved, which users recognize better than indexes. (A warning for a file that did open has `others` instead:
+ * the number of further warnings.)
+ */
+function refusal(
+  key: 'link' | 'file',
+  problem: LinkProblem | Problem,
+  data?: unknown,
+): OpenFailure {
+  const field = 'field' in problem ? problem.field : problem.path;
+  const other = problem.parameters['with'];
+  const [name, withName] = [nameAt(data, field), nameAt(data, String(other))];
+  const parameters = {
+    ...problem.parameters,
+    kind: problem.kind,
+    field,
+    ...(name !== null && { name }),
+    ...(withName !== null && { withName }),
+  };
+  return { ok: false, notice: { key, parameters } };
+}
+
+const within = (data: unknown, step: string): unknown =>
+  typeof data === 'object' && data !== null && Object.hasOwn(data, step)
+    ? Reflect.get(data, step)
+    : undefined;
+
+/** The id of the scenario item that a path such as `fibres.3.loss` points into, or null. */
+function nameAt(data: unknown, path: string): string | null {
+  const [list = '', index = ''] = path.replace(/^scenario\./, '').split('.');
+  const item = within(within(within(data, 'scenario') ?? data, list), index);
+  const id = within(item, 'id');
+  return typeof id === 'string' && id !== '' && id.length <= NAME_LENGTH_MAX ? id : null;
+}
+/** Longer ids are not quoted in messages. */
+const NAME_LENGTH_MAX = 40;
+
+export function openFragment(fragment: string): OpenResult {
+  const link = readShortFragment(fragment);
+  if (link) return { ok: true, link };
+  const read = decodeLink(fragment);
+  if (!read.ok) return refusal('link', read.problem);
+  // Reject times past the end of the run: there is nothing to show, and the seek would never finish.
+  const { playhead, branches } = read.value;
+  const late = branches.findIndex((one) => Math.max(one.leftAt, one.shownUntil) > RUN_END);
+  if (playhead > RUN_END || late !== -1) {
+    const field = playhead > RUN_END ? 'playhead' : `branches.${late}`;
+    const parameters = { expected: `0 to ${RUN_END}` };
+    return refusal('link', { kind: 'out-of-range', field, parameters });
+  }
+  return { ok: true, link: read.value };
+}
+
+/** Opens the text of a scenario file or a saved-run file. */
+export function openText(text: string): OpenResult {
+  const read = readRunFile(text);
+  return read.ok ? asLink(read.file) : refusal('file', read.problem, read.data);
+}
+
+export async function openTextFile(file: TextFile): Promise<OpenResult> {
+  const text = await textOfFile(file);
+  return typeof text === 'string' ? openText(text) : text;
+}
+
+/** Reads a file as text. Fails if it is too large or unreadable. */
+export async function textOfFile(file: TextFile): Promise<string | OpenFailure> {
+  if (file.size > BYTES_MAX) return refusal('file', TOO_LONG);
+  try {
+    return decoded(new Uint8Array(await file.arrayBuffer()));
+  } catch {
+    return refusal('file', { kind: 'damaged', field: '', parameters: {} });
+  }
+}
+
+/** Serializes a run and its playhead in the form that `openText` reads. */
+export function runFileText(run: Run, playhead?: Micros): string {
+  return JSON.stringify(playhead === undefined ? run : { ...run, playhead });
+}
+
+/** Restores a run that was saved as text. Returns null if it is no longer valid. */
+export function openSavedRun(text: string, playhead: Micros): LinkContent | null {
+  const opened = openText(text);
+  return opened.ok ? { ...opened.link, playhead: Math.min(playhead, RUN_END) } : null;
+}
+
+function asLink(file: RunFile): OpenResult {
+  const { run, playhead, json, migrated } = file;
+  const scenario = resolveScenario(run);
+  if (!scenario.ok) {
+    const { problem } = scenario;
+    const line = lineOfField(file, run, problem.path);
+    const parameters = { ...problem.parameters, ...(line !== null && { line }) };
+    return refusal('file', { ...problem, parameters }, json.value);
+  }
+  const last = run.interventions.reduce((end, act) => Math.max(end, act.at), CURTAIN);
+  const link = {
+    ...LINK_DEFAULTS,
+    run,
+    playhead: Math.min(playhead ?? last, RUN_END),
+    ...(migrated && { migrated }),
+  };
+  if (migrated) {
+    const since = differencesSince(run.engineRevision, scenario.value, run.interventions);
+    const parameters = { migrated: 1, differences: since.join(' ') };
+    return { ok: true, link, doubt: { key: 'otherRevision', parameters } };
+  }
+  const written = writtenScenario(run);
+  const [first, ...others] = [
+    ...duplicateFieldWarnings(json),
+    ...(written.ok ? scenarioWarnings(written.value) : []),
+  ];
+  if (!first) return { ok: true, link };
+  const parameters = { ...first.parameters, kind: first.kind, others: others.length };
+  return { ok: true, link, doubt: { key: 'file', parameters } };
+}
+
+/** Call once a link's playhead is reached. Returns a notice if the hash or engine revision differs, else null. */
+export function replayNotice(link: LinkContent, state: State): Notice | null {
+  if (link.run.engineRevision === ENGINE_REVISION) {
+    const same = link.prefixHash === null || link.prefixHash === state.slice.prefixHash;
+    return same ? null : { key: 'hashDiffers', parameters: {} };
+  }
+  const { engineRevision, interventions } = link.run;
+  // `now` and `was` are the first violation times here and for the sender; each is omitted if there is none.
+  const now = state.slice.violations[0]?.time;
+  const was = link.firstContradiction;
+  return {
+    key: 'otherRevision',
+    parameters: {
+      newer: engineRevision > ENGINE_REVISION ? 1 : 0,
+      same: link.prefixHash === state.slice.prefixHash ? 1 : 0,
+      differences: differencesSince(engineRevision, state.scenario, interventions).join(' '),
+      ...(link.migrated && { migrated: 1 }),
+      ...(now === undefined ? {} : { now }),
+      ...(was === null ? {} : { was }),
+    },
+  };
+}

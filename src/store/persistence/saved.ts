@@ -1,0 +1,177 @@
+/**
+ * State persisted in local storage: preferences, whether the opening was seen, and the run and playhead as a link.
+ * A run too large for a link gets its own entry, written only when the run changes. Missing or invalid data is
+ * ignored.
+ */
+import type { Micros } from '../../engine/index.ts';
+import type { Language, State, Theme, TrafficLevel } from '../state/state.ts';
+import type { Storage } from '../state/storage.ts';
+
+/** No-op storage for when the browser blocks access. */
+export const NO_STORAGE: Storage = { getItem: () => null, setItem: () => undefined };
+
+/**
+ * Reads per-tab storage before shared storage, which another tab may have overwritten. Clearing an entry leaves
+ * another tab's shared value alone.
+ */
+export function ownFirst(own: Storage, shared: Storage): Storage {
+  return {
+    getItem: (key) => own.getItem(key) || shared.getItem(key),
+    setItem: (key, value) => {
+      const isOurs = value !== '' || [null, '', shared.getItem(key)].includes(own.getItem(key));
+      own.setItem(key, value);
+      if (isOurs) shared.setItem(key, value);
+    },
+  };
+}
+
+export interface Saved {
+  readonly language: Language;
+  readonly theme: Theme;
+  readonly sound: boolean;
+  readonly singleKeys: boolean;
+  readonly used: string;
+  readonly showOtherMode: boolean;
+  readonly openingSeen: boolean;
+  /** Chosen playback speed in simulated seconds per real second; null means Auto. */
+  readonly speed: number | null;
+  /** Link fragment of the free-play run. Null if there is none; '' if the run is stored as text. */
+  readonly fragment: string | null;
+  /** Playhead of a run that is stored as text. */
+  readonly playhead: Micros;
+}
+
+const KEY = 'cap-local';
+const RUN_KEY = 'cap-local-run';
+const LONGEST = 32_000;
+/** Maximum selectable playback speed. */
+const FASTEST = 100;
+const LANGUAGES: readonly unknown[] = ['en', 'hi-Latn', 'hi'] satisfies Language[];
+const THEMES: readonly unknown[] = ['system', 'light', 'dark'] satisfies Theme[];
+
+export const NOTHING_SAVED: Saved = {
+  language: 'en',
+  theme: 'system',
+  sound: false,
+  singleKeys: true,
+  used: '',
+  showOtherMode: true,
+  openingSeen: false,
+  speed: null,
+  fragment: null,
+  playhead: 0,
+};
+
+const isSpeed = (value: unknown): value is number =>
+  typeof value === 'number' && value > 0 && value <= FASTEST;
+
+function parse(text: string): Record<string, unknown> {
+  const data: unknown = JSON.parse(text);
+  return typeof data === 'object' && data !== null ? { ...data } : {};
+}
+
+/** Reads the saved state, using the default for each missing or invalid field. */
+export function readSaved(storage: Storage): Saved {
+  try {
+    const text = storage.getItem(KEY);
+    if (text === null || text.length > LONGEST) return NOTHING_SAVED;
+    const data = parse(text);
+    const flag = (name: 'sound' | 'singleKeys' | 'showOtherMode' | 'openingSeen'): boolean =>
+      typeof data[name] === 'boolean' ? data[name] : NOTHING_SAVED[name];
+    return {
+      language: LANGUAGES.includes(data['language']) ? (data['language'] as Language) : 'en',
+      theme: THEMES.includes(data['theme']) ? (data['theme'] as Theme) : 'system',
+      sound: flag('sound'),
+      singleKeys: flag('singleKeys'),
+      used: typeof data['used'] === 'string' ? data['used'] : '',
+      showOtherMode: flag('showOtherMode'),
+      openingSeen: flag('openingSeen'),
+      speed: isSpeed(data['speed']) ? data['speed'] : null,
+      fragment: typeof data['fragment'] === 'string' ? data['fragment'] : null,
+      playhead: Number.isSafeInteger(data['playhead']) ? Math.max(0, Number(data['playhead'])) : 0,
+    };
+  } catch {
+    return NOTHING_SAVED;
+  }
+}
+
+/** Writes the saved state, ignoring storage errors. */
+export function writeSaved(storage: Storage, saved: Saved): void {
+  try {
+    storage.setItem(KEY, JSON.stringify(saved));
+  } catch {
+    // Storage is full or blocked. The run is still in the URL and on screen.
+  }
+}
+
+/** The stored text of a run too large for a link; '' if there is none. */
+export function readRunText(storage: Storage): string {
+  try {
+    return storage.getItem(RUN_KEY) ?? '';
+  } catch {
+    return '';
+  }
+}
+
+/** Stores the text of a run too large for a link; '' clears it. */
+export function writeRunText(storage: Storage, text: string): void {
+  try {
+    storage.setItem(RUN_KEY, text);
+  } catch {
+    // Storage is full or blocked. Clear any older run, which would be restored in place of this one.
+    if (text !== '') writeRunText(storage, '');
+  }
+}
+
+export const TRAFFIC_KEY = 'cap-local-traffic';
+
+/** True if traffic was last switched off in this tab, so the next map should start without it. */
+export function readTrafficOff(tab: Storage): boolean {
+  try {
+    return tab.getItem(TRAFFIC_KEY) === 'off';
+  } catch {
+    return false;
+  }
+}
+
+export function writeTraffic(tab: Storage, level: TrafficLevel): void {
+  try {
+    tab.setItem(TRAFFIC_KEY, level);
+  } catch {
+    // Storage is full or blocked, so the next map starts with light traffic.
+  }
+}
+
+const PREFERENCES = [
+  'language',
+  'theme',
+  'sound',
+  'singleKeys',
+  'used',
+  'showOtherMode',
+  'openingSeen',
+] as const;
+
+/** True if the run and playhead are the same in both saved states. */
+export const isRunUnchanged = (before: Saved, now: Saved): boolean =>
+  now.fragment === before.fragment && now.playhead === before.playhead;
+
+/**
+ * Three-way merge across tabs: keeps the `stored` preferences and run, except those that this tab changed between
+ * `before` and `now`.
+ */
+export function mergeSaved(stored: Saved, before: Saved, now: Saved): Saved {
+  const unchanged = PREFERENCES.filter((choice) => now[choice] === before[choice]);
+  const chosen = Object.fromEntries(unchanged.map((choice) => [choice, stored[choice]]));
+  const run = isRunUnchanged(before, now)
+    ? { fragment: stored.fragment, playhead: stored.playhead }
+    : {};
+  return { ...now, ...chosen, ...run };
+}
+
+export function savedFrom(state: State, openingSeen: boolean, fragment: string | null): Saved {
+  const { language, theme, sound, singleKeys, used, showOtherMode, playhead } = state;
+  const speed = state.speed.auto ? null : state.speed.factor;
+  const choices = { language, theme, sound, singleKeys, used, showOtherMode };
+  return { ...choices, openingSeen, speed, fragment, playhead };
+}

@@ -1,0 +1,98 @@
+/** Builds a share link for the current run, with the sender's options. */
+import { BUILT_IN, ENGINE_REVISION, isSameRunPart } from '../../engine/index.ts';
+import type { Micros } from '../../engine/index.ts';
+import { encodeLink } from '../../share/link.ts';
+import type { LinkContent } from '../../share/link.ts';
+import { BRANCHES_MAX } from '../../share/others.ts';
+import { otherBranches } from '../run/branch-tree.ts';
+import { CURTAIN } from '../run/first-run.ts';
+import type { Branch, ShareLinkOptions, ShareLinkResult, Start, State } from '../state/state.ts';
+
+export { TEXT_MAX as TITLE_MAX } from '../../share/values.ts';
+
+/** Lead-in before the shared moment, for links that start earlier. */
+export const EARLIER: Micros = 3_000_000;
+
+/** Earliest start for playback: after the first election, or 0 if an intervention comes before that. */
+function beginning({ scenario, run }: State): Micros {
+  const interventions = [...scenario.timeline, ...run.interventions];
+  return interventions.some(({ at }) => at < CURTAIN) ? 0 : CURTAIN;
+}
+
+/** Lead-in before the first intervention, so that the viewer sees it happen. */
+const BEFORE_FIRST: Micros = 500_000;
+
+/** Where playback starts for a link's recipient: just before the first intervention. */
+export function playbackStart(state: State): Micros {
+  const interventions = [...state.scenario.timeline, ...state.run.interventions].map(
+    ({ at }) => at,
+  );
+  return Math.max(beginning(state), Math.min(...interventions, state.playhead) - BEFORE_FIRST);
+}
+
+function startOf(state: State, playhead: Micros, start: Start): Micros {
+  if (start === 'here') return playhead;
+  const first = Math.min(playhead, beginning(state));
+  return start === 'beginning' ? first : Math.max(first, playhead - EARLIER);
+}
+
+/** The user's focus, or null if it is the run's default. */
+function chosenFocus({ run, scenario }: State): LinkContent['shown'] {
+  const own =
+    typeof run.scenario === 'string'
+      ? BUILT_IN.find(({ name }) => name === run.scenario)
+      : run.scenario;
+  const { shown } = scenario;
+  return shown && !isSameRunPart(shown, own?.shown) ? shown : null;
+}
+
+/** `hash` is the run's prefix hash at `shown`, the current playhead, or null if not known yet. */
+export function offerOf(
+  state: State,
+  shown: Micros,
+  hash: number | null,
+  choice: ShareLinkOptions,
+): ShareLinkResult {
+  const { run, slice } = state;
+  const playhead = startOf(state, shown, choice.start ?? 'here');
+  const found = slice.violations[0]?.time ?? null;
+  const title = choice.title ?? state.title;
+  const link = {
+    run,
+    playhead,
+    // The hash is known only at the current playhead.
+    prefixHash: playhead === shown ? hash : null,
+    firstContradiction: found !== null && found <= playhead ? found : null,
+    language: choice.language === true ? state.language : null,
+    title: title?.trim() || null,
+    playing: choice.playing ?? false,
+    lock: choice.lock ?? state.lock,
+    compare: state.lanes,
+    shown: chosenFocus(state),
+    lesson: state.lesson,
+  };
+  const { frontier } = state;
+  const branches = choice.branches === false ? [] : otherBranches(run, frontier, state.branches);
+  let count = Math.min(branches.length, BRANCHES_MAX);
+  for (;;) {
+    const newest = branches.slice(branches.length - count);
+    const encoded = encodeLink({ ...link, branches: newest });
+    if (encoded.ok) return { fragment: encoded.value, leftOut: branches.length - count };
+    if (count === 0) return { fragment: '', leftOut: 0 };
+    count = Math.floor(count / 2);
+  }
+}
+
+/** Appends a link's branches to the existing ones, with new ids. */
+export function withLinkBranches(
+  branches: readonly Branch[],
+  brought: LinkContent['branches'],
+): readonly Branch[] {
+  const next = (branches.at(-1)?.id ?? 0) + 1;
+  const anew = brought.map((one, i) => ({
+    ...one,
+    id: next + i,
+    run: { ...one.run, engineRevision: ENGINE_REVISION },
+  }));
+  return [...branches, ...anew];
+}

@@ -1,0 +1,24 @@
+/** Short, typeable URL fragments for built-in lesson steps, such as `pending-4`. Steps count from 1. */
+import { LESSONS, scenesOf } from '../../engine/index.ts';
+import type { Lesson } from '../../engine/index.ts';
+import { LINK_DEFAULTS } from '../../share/link.ts';
+import type { LinkContent } from '../../share/link.ts';
+
+/** Returns null if the lesson is not built in. */
+export const shortFragmentOf = (lesson: Lesson, step: number): string | null =>
+  LESSONS.includes(lesson) ? `${lesson.id}-${step + 1}` : null;
+
+/** Returns null unless the fragment names an existing step. */
+export function readShortFragment(fragment: string): LinkContent | null {
+  const [, id, number] = /^([a-z]+)-(\d+)$/.exec(fragment.toLowerCase()) ?? [];
+  const lesson = LESSONS.find((one) => one.id === id);
+  const step = Number(number) - 1;
+  const scene = lesson && scenesOf(lesson)[step];
+  if (!scene) return null;
+  return {
+    ...LINK_DEFAULTS,
+    run: scene.run,
+    playhead: scene.from,
+    lesson: { of: lesson.id, step, talk: 0 },
+  };
+}

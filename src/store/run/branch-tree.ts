@@ -1,0 +1,146 @@
+/**
+ * Arranges a run's branches as a tree, each forking from another where they diverge. A saved branch that shows
+ * nothing beyond another is merged into it.
+ */
+import { builtIn, isSameRunPart, sameUntil } from '../../engine/index.ts';
+import type { Intervention, Micros, Mode, Run } from '../../engine/index.ts';
+import { mainService } from '../../worker/run/groups.ts';
+import type { Branch } from '../../worker/run/slice-types.ts';
+
+export interface BranchNode {
+  /** 1-based number in order of creation. Stable regardless of which branch is on screen. */
+  readonly number: number;
+  /** Ids of the saved branches merged into this node, newest first. Empty if it is on screen and never saved. */
+  readonly branches: readonly number[];
+  readonly name: string | null;
+  readonly run: Run;
+  /** The furthest time played. */
+  readonly until: Micros;
+  readonly onScreen: boolean;
+  /** The parent's row in the list and the time of the fork. Null for the root. */
+  readonly leaves: { readonly row: number; readonly at: Micros } | null;
+}
+
+const SYSTEM = ['scenario', 'mode', 'settings', 'seed'] as const;
+
+/** The run's mode, defaulting to its scenario's. */
+export function modeOfRun({ mode, scenario }: Run): Mode | undefined {
+  const written = typeof scenario === 'string' ? builtIn(scenario) : scenario;
+  return mode ?? (written && mainService(written).mode);
+}
+
+const isSamePart = (part: (typeof SYSTEM)[number], a: Run, b: Run): boolean =>
+  part === 'mode' ? modeOfRun(a) === modeOfRun(b) : isSameRunPart(a[part], b[part]);
+
+/** The time up to which two runs are identical. Infinity if they never diverge. */
+export function divergenceTime(a: Run, b: Run): Micros {
+  if (SYSTEM.some((part) => !isSamePart(part, a, b))) return 0;
+  return sameUntil(a.interventions, b.interventions);
+}
+
+type Line = Omit<BranchNode, 'leaves' | 'number'>;
+
+/** True if the user only changed mode or settings before any intervention, which does not count as a branch. */
+const isTrial = ({ name, run }: Branch, next: Run): boolean =>
+  name === null &&
+  run.interventions.length === 0 &&
+  SYSTEM.some((part) => !isSamePart(part, next, run));
+
+/** Oldest first, by earliest saved branch id. A node that was never saved sorts last. */
+const byAge = (a: Line, b: Line): number =>
+  (a.branches.at(-1) ?? Infinity) - (b.branches.at(-1) ?? Infinity);
+
+/** The distinct branches: the one on screen first, then the newest. */
+function distinct(run: Run, frontier: Micros, branches: readonly Branch[]): readonly Line[] {
+  const lines: Line[] = [{ branches: [], name: null, run, until: frontier, onScreen: true }];
+  for (const [i, branch] of [...branches.entries()].toReversed()) {
+    if (isTrial(branch, branches[i + 1]?.run ?? run)) continue;
+    const { id, name, shownUntil } = branch;
+    // Merge into the node with the same interventions, or else the oldest node that continues this branch.
+    const line =
+      lines.find((one) => divergenceTime(one.run, branch.run) === Infinity) ??
+      lines
+        .filter((one) => shownUntil <= Math.min(divergenceTime(one.run, branch.run), one.until))
+        .toSorted(byAge)[0];
+    if (!line) {
+      lines.push({ branches: [id], name, run: branch.run, until: shownUntil, onScreen: false });
+      continue;
+    }
+    lines[lines.indexOf(line)] = {
+      ...line,
+      branches: [...line.branches, id],
+      // The most recent name wins.
+      name: line.name ?? name,
+      until: Math.max(line.until, shownUntil),
+    };
+  }
+  return lines;
+}
+
+/** Lists the branches so that each is below its parent, with later forks closer to it. */
+export function branchTree(
+  run: Run,
+  frontier: Micros,
+  branches: readonly Branch[],
+): readonly BranchNode[] {
+  const lines = distinct(run, frontier, branches);
+  const aged = lines.toSorted(byAge);
+  const numbered = lines.map((line) => ({ ...line, number: aged.indexOf(line) + 1 }));
+  const [first, ...others] = numbered;
+  const placed: BranchNode[] = [{ ...first!, leaves: null }];
+  const waiting = others.toSorted(
+    (a, b) => divergenceTime(run, b.run) - divergenceTime(run, a.run),
+  );
+  for (const line of waiting) {
+    const partings = placed.map((other) => divergenceTime(other.run, line.run));
+    const at = Math.max(...partings);
+    placed.push({ ...line, leaves: { row: partings.indexOf(at), at } });
+  }
+  return placed;
+}
+
+/** The distinct off-screen branches, oldest first, for inclusion in a share link. */
+export function otherBranches(
+  run: Run,
+  frontier: Micros,
+  branches: readonly Branch[],
+): readonly Branch[] {
+  const listed = distinct(run, frontier, branches).filter(({ onScreen }) => !onScreen);
+  return branches.flatMap((branch) => {
+    const line = listed.find((one) => one.branches[0] === branch.id);
+    return line ? [{ ...branch, name: line.name }] : [];
+  });
+}
+
+/** Interventions that are in only one of two runs, or in both at different times. */
+export interface RunDifference {
+  /** The first non-intervention field that differs, if any. The other differences are then not worth showing. */
+  readonly system: 'scenario' | 'mode' | 'settings' | 'seed' | null;
+  readonly here: readonly Intervention[];
+  readonly there: readonly Intervention[];
+  readonly moved: readonly { readonly act: Intervention; readonly by: Micros }[];
+}
+
+/** Identifies an intervention regardless of its time, its link order and its cut position. */
+const untimedKey = (intervention: Intervention): string =>
+  intervention.kind === 'cut' || intervention.kind === 'heal'
+    ? `${intervention.kind} ${intervention.fibres.toSorted().join(' ')}`
+    : JSON.stringify({ ...intervention, at: 0 });
+
+export function runDifference(here: Run, there: Run): RunDifference {
+  const system = SYSTEM.find((part) => !isSamePart(part, here, there)) ?? null;
+  const only = (a: Run, b: Run): Intervention[] =>
+    a.interventions.filter(
+      (intervention) => !b.interventions.some((other) => isSameRunPart(intervention, other)),
+    );
+  const left = only(there, here);
+  const moved: RunDifference['moved'][number][] = [];
+  const alone = only(here, there).filter((intervention) => {
+    const at = left.findIndex((other) => untimedKey(other) === untimedKey(intervention));
+    if (at < 0) return true;
+    const [other] = left.splice(at, 1);
+    moved.push({ act: intervention, by: other!.at - intervention.at });
+    return false;
+  });
+  return { system, here: alone, there: left, moved };
+}

@@ -1,0 +1,102 @@
+/**
+ * Lists injectable bugs for the UI and builds the changes that enable or disable them. A bug is a run setting, so
+ * links and undo cover it.
+ */
+import {
+  BUGS,
+  modesOf,
+  resolveScenario,
+  modePreset,
+  protocolSettingsOf,
+} from '../../engine/index.ts';
+import type { Bug, Mode, Run, Scenario, ServiceSettings } from '../../engine/index.ts';
+import { enabledBugs } from './fault-status.ts';
+import { mainServiceOf } from './main-service.ts';
+import type { SettingChange } from '../state/state.ts';
+
+export { enabledBugs } from './fault-status.ts';
+
+export type InjectedBugName = Bug['name'];
+export type BugProtocol = Bug['protocol'];
+
+export interface InjectedBugGroup {
+  readonly protocol: BugProtocol;
+  readonly modes: readonly Mode[];
+  readonly names: readonly InjectedBugName[];
+  /** The enabled bug. Null if there is none or another protocol is running. */
+  readonly on: InjectedBugName | null;
+  /** The mode to switch to when enabling one of these bugs. Null if the protocol is already running. */
+  readonly rule: Mode | null;
+}
+
+const hasDatatype = ({ keys = {} }: Pick<ServiceSettings, 'keys'>, kind: Bug['kind']): boolean =>
+  Object.values(keys).some((one) => one.kind === kind);
+
+/** The services that a bug applies to: those with its data type if it needs one, else the main service. */
+function affectedServices(scenario: Scenario, { kind }: Pick<Bug, 'kind'>): readonly string[] {
+  if (kind === undefined) return [mainServiceOf(scenario).id];
+  return Object.entries(scenario.services).flatMap(([id, one]) =>
+    hasDatatype(one, kind) ? [id] : [],
+  );
+}
+
+const ofProtocol = (protocol: BugProtocol, scenario: Scenario): readonly Bug[] =>
+  BUGS.filter((bug) => bug.protocol === protocol && affectedServices(scenario, bug).length > 0);
+
+const path = (service: string, protocol: BugProtocol): string =>
+  `services.${service}.${protocol}.bug`;
+
+/** Bugs by protocol, the running one first. Other protocols are listed only if the mode is switchable. */
+export function injectedBugGroups(run: Run): readonly InjectedBugGroup[] {
+  const resolved = resolveScenario(run);
+  if (!resolved.ok) return [];
+  const { services } = resolved.value;
+  const { settings } = mainServiceOf(resolved.value);
+  const inUse = modePreset(settings.mode).protocol;
+  const all = new Set([inUse, ...BUGS.map(({ protocol }) => protocol)]);
+  return [...all].flatMap((protocol): InjectedBugGroup[] => {
+    const bugs = ofProtocol(protocol, resolved.value);
+    const group = { protocol, modes: modesOf(protocol), names: bugs.map(({ name }) => name) };
+    if (protocol === inUse) {
+      const said = Object.values(services).map((one) => protocolSettingsOf(one, protocol).bug);
+      const on = (said.find((bug) => bug !== undefined) ?? null) as InjectedBugName | null;
+      return [{ ...group, on, rule: null }];
+    }
+    // A mode whose guarantees these bugs violate.
+    const mode = bugs[0]?.profile.modes[0] ?? null;
+    return settings.switchable === true ? [{ ...group, on: null, rule: mode }] : [];
+  });
+}
+
+/** The `tune` changes that enable this bug and disable the protocol's others. A null name disables all. */
+export function enableBugChanges(
+  run: Run,
+  protocol: BugProtocol,
+  name: InjectedBugName | null,
+): SettingChange[] {
+  const resolved = resolveScenario(run);
+  if (!resolved.ok) return [];
+  const bug = BUGS.find((one) => one.name === name);
+  const others = disableBugsChanges(run).filter((change) =>
+    change.path.endsWith(`.${protocol}.bug`),
+  );
+  if (!bug) return others;
+  const made = affectedServices(resolved.value, bug).map((id) => ({
+    path: path(id, protocol),
+    value: name,
+  }));
+  const isMade = (one: SettingChange): boolean => made.some((change) => change.path === one.path);
+  return [...others.filter((one) => !isMade(one)), ...made];
+}
+
+/** The changes that disable every injected bug in every service. */
+export function disableBugsChanges(run: Run): SettingChange[] {
+  const resolved = resolveScenario(run);
+  if (!resolved.ok || enabledBugs(resolved.value).length === 0) return [];
+  const protocols = new Set(BUGS.map(({ protocol }) => protocol));
+  return Object.entries(resolved.value.services).flatMap(([id, settings]) =>
+    [...protocols]
+      .filter((protocol) => protocolSettingsOf(settings, protocol).bug !== undefined)
+      .map((protocol) => ({ path: path(id, protocol), value: null })),
+  );
+}

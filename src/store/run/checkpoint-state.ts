@@ -1,0 +1,18 @@
+/** Store fields derived from a run's checkpoint: the run, its branches, and undo and redo availability. */
+import type { RunCheckpoint } from '../../worker/run/messages.ts';
+import type { State } from '../state/state.ts';
+
+type CheckpointState = Pick<State, 'run' | 'branches' | 'frontier'> &
+  Partial<Pick<State, 'canUndo' | 'canRedo'>>;
+
+export function checkpointState(
+  tape: RunCheckpoint,
+  { beat, changes }: Pick<State, 'beat' | 'changes'>,
+): CheckpointState {
+  const { run, branches, frontier, undone } = tape;
+  const news = { run, branches, frontier };
+  // During the opening, undo returns to the last prompt, and the director sets `canUndo`.
+  if (beat !== null) return news;
+  const canUndo = run.interventions.length + changes.done.length > 0;
+  return { ...news, canUndo, canRedo: undone.length + changes.undone.length > 0 };
+}

@@ -1,0 +1,31 @@
+/** Runs to fall back to if the current one crashes. Each is tried once, and a fresh run comes last. */
+import type { RunCheckpoint } from '../../worker/run/messages.ts';
+
+export class FallbackRuns {
+  /** Checkpoints from before the last load and before the last intervention. */
+  private tapes: readonly RunCheckpoint[] = [];
+  private fresh: RunCheckpoint | null;
+
+  constructor(fresh: RunCheckpoint) {
+    this.fresh = fresh;
+  }
+
+  /** Call before the run is replaced. */
+  load(before: RunCheckpoint | null): void {
+    this.tapes = before ? [before] : [];
+  }
+
+  /** Call before an intervention is applied. */
+  act(before: RunCheckpoint): void {
+    this.tapes = [...this.tapes.slice(0, 1), before];
+  }
+
+  next(): { readonly tape: RunCheckpoint; readonly isFresh: boolean } | null {
+    const tape = this.tapes.at(-1);
+    this.tapes = this.tapes.slice(0, -1);
+    if (tape) return { tape, isFresh: false };
+    const { fresh } = this;
+    this.fresh = null;
+    return fresh && { tape: fresh, isFresh: true };
+  }
+}

@@ -1,0 +1,27 @@
+/** Builds `set` interventions and computes a link's effective latency and loss. */
+import { STORM_LOSS, STORM_SLOWER, parseSetPath, setPath } from '../../engine/index.ts';
+import type { SetTarget, SetWhat, Fibre, FibreFault, Micros } from '../../engine/index.ts';
+import type { UntimedIntervention } from '../../worker/run/messages.ts';
+import { typicalLatency } from './pace.ts';
+
+/** Builds a `set` intervention, rounding loss to six decimals and times to whole microseconds. */
+export function setIntervention(what: SetWhat, id: string, value: number): UntimedIntervention {
+  const rounded = what === 'loss' ? Math.round(value * 1_000_000) / 1_000_000 : Math.round(value);
+  return { kind: 'set', path: setPath({ what, id }), value: rounded };
+}
+
+/** The link's typical one-way latency, including active faults. */
+export function crossingNow({ latency }: Fibre, fault: FibreFault | undefined): Micros {
+  const usual = typicalLatency(latency);
+  if (!fault) return usual;
+  return (fault.stormUntil === null ? usual : usual * STORM_SLOWER) + fault.extra;
+}
+
+/** The link's current loss probability, including a storm's. */
+export function losingNow({ loss: usual = 0 }: Fibre, fault: FibreFault | undefined): number {
+  if (!fault) return usual;
+  return fault.stormUntil === null ? fault.loss : Math.min(1, fault.loss + STORM_LOSS);
+}
+
+/** Parses the path of a `set` intervention. Returns null if it is not supported. */
+export const settingOf = (path: string): SetTarget | null => parseSetPath(path);

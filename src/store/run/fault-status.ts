@@ -1,0 +1,27 @@
+/** Selectors for the faults that are active at the playhead. */
+import type { RunSummary } from '../../worker/run/slice-types.ts';
+import type { State } from '../state/state.ts';
+
+export { enabledBugs } from '../../worker/run/groups.ts';
+export { hostsDown } from '../../worker/run/repair-all.ts';
+
+/** True if any link is in a storm. */
+export const stormy = ({ faults }: Pick<RunSummary, 'faults'>): boolean =>
+  Object.values(faults.fibres).some(({ stormUntil }) => stormUntil !== null);
+
+/** True if there may be a fault to repair. False positives are rejected later with a notice. */
+export const anyBroken = ({ cuts, faults }: Pick<RunSummary, 'cuts' | 'faults'>): boolean =>
+  faults.blocked.length + faults.held.length > 0 ||
+  [cuts, faults.hosts, faults.fibres].some((broken) => Object.keys(broken).length > 0);
+
+const DISTURBS: ReadonlySet<string> = new Set(['cut', 'storm', 'block', 'hold']);
+
+/** True if the network was ever disrupted up to the playhead, so latencies are not fault-free figures. */
+export const wasCut = ({
+  run,
+  scenario,
+  slice,
+}: Pick<State, 'run' | 'scenario' | 'slice'>): boolean =>
+  [...scenario.timeline, ...run.interventions].some(
+    ({ kind, at }) => at <= slice.time && DISTURBS.has(kind),
+  );

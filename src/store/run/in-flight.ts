@@ -1,0 +1,30 @@
+/** Identifies a frame's messages so that interventions can target them. */
+import { kindOfMessage, nameOfMessage } from '../../engine/index.ts';
+import type { MessageAction, MessageName, Micros, Scenario } from '../../engine/index.ts';
+import type { FlightFrame, Frame } from '../../worker/run/frame.ts';
+import type { UntimedIntervention } from '../../worker/run/messages.ts';
+
+/** Messages of the user's operations first, then related ones, then background traffic. */
+const ORDER: readonly FlightFrame['weight'][] = ['hero', 'related', 'background'];
+
+/** Messages in flight or waiting, most relevant first. */
+export const inFlightMessages = ({ flights }: Pick<Frame, 'flights'>): readonly FlightFrame[] =>
+  flights
+    .filter(({ died }) => !died)
+    .toSorted((a, b) => ORDER.indexOf(a.weight) - ORDER.indexOf(b.weight));
+
+/** The message's class, sender and receiver. */
+export const messageOf = (scenario: Scenario, flight: FlightFrame): MessageName =>
+  kindOfMessage(scenario, flight);
+
+/** An intervention on this exact message. `duration` makes a hold expire. */
+export function messageIntervention(
+  action: MessageAction,
+  flight: FlightFrame,
+  frame: Pick<Frame, 'flights'>,
+  scenario: Scenario,
+  duration?: Micros,
+): UntimedIntervention {
+  const message = nameOfMessage(scenario, flight, inFlightMessages(frame));
+  return { kind: 'message', deed: action, message, ...(duration !== undefined && { duration }) };
+}

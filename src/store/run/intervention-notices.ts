@@ -1,0 +1,24 @@
+/** Notices for an intervention that was applied, was undone, or would change nothing. */
+import type { Intervention } from '../../engine/index.ts';
+import type { UntimedIntervention } from '../../worker/run/messages.ts';
+import type { Notice } from '../state/state.ts';
+
+/** Interventions whose effect is visible on the page. All others need a notice. */
+export type VisibleInterventionKind = 'cut' | 'heal' | 'invoke';
+const SHOWN: readonly string[] = ['cut', 'heal', 'invoke'] satisfies VisibleInterventionKind[];
+
+/** True if the intervention is described by a notice, whose text is lazy-loaded with "Break more". */
+export const needsFaultNotice = <Act extends UntimedIntervention | Intervention>(
+  act: Act,
+): act is Exclude<Act, { readonly kind: VisibleInterventionKind }> => !SHOWN.includes(act.kind);
+
+/** Returns null if the effect is visible without a notice. */
+export const doneNotice = (intervention: UntimedIntervention): Notice | null =>
+  needsFaultNotice(intervention)
+    ? { key: 'handDone', parameters: {}, action: 'undo', hand: intervention }
+    : null;
+
+export const nothingNotice = (intervention: UntimedIntervention | null): Notice =>
+  intervention === null || intervention.kind === 'invoke'
+    ? { key: 'changesNothing', parameters: {} }
+    : { key: 'handNothing', parameters: {}, hand: intervention };

@@ -1,0 +1,46 @@
+/**
+ * An intervention that the worker has not acknowledged. If the worker dies, it is resent once to the replacement,
+ * after the same time is on screen again.
+ */
+import type { Micros } from '../../engine/index.ts';
+
+interface PendingAction {
+  readonly at: Micros;
+  /** Sends the intervention to the worker. */
+  readonly act: () => void;
+  readonly again: boolean;
+}
+
+export class InterventionRetry {
+  private inFlight: PendingAction | null = null;
+  private lost: PendingAction | null = null;
+
+  send(at: Micros, act: () => void): void {
+    this.inFlight = { at, act, again: false };
+    act();
+  }
+
+  answered(): void {
+    this.inFlight = null;
+  }
+
+  /** Drops pending interventions when another run is loaded. */
+  forget(): void {
+    this.inFlight = this.lost = null;
+  }
+
+  /** Call when the worker dies. Marks the in-flight intervention for a retry, unless it was one. */
+  lose(): void {
+    if (this.inFlight?.again === false) this.lost = this.inFlight;
+    this.inFlight = null;
+  }
+
+  /** Resends the lost intervention if the playhead is back at its time. Otherwise drops it. */
+  retryAt(now: Micros): void {
+    const { lost } = this;
+    this.lost = null;
+    if (lost?.at !== now) return;
+    this.inFlight = { ...lost, again: true };
+    lost.act();
+  }
+}

@@ -1,0 +1,32 @@
+/** Notices shown after an intervention is applied or undone. Lazy-loaded. */
+import type { Intervention, Scenario } from '../../engine/index.ts';
+import type { UntimedIntervention } from '../../worker/run/messages.ts';
+import { lastUndoGroup } from '../../worker/run/undo-group.ts';
+import { doneNotice } from './intervention-notices.ts';
+import { rerouteNotice } from './reroute.ts';
+import type { Notice } from '../state/state.ts';
+
+export { changeUndone, undoneNotice } from './undone.ts';
+
+/** A submitted intervention (null for "repair all") and the links that were cut at that time. */
+export interface SubmittedIntervention {
+  readonly hand: UntimedIntervention | null;
+  readonly cuts: readonly string[];
+  /** True if it was made at a time before the furthest point played. */
+  readonly inPast: boolean;
+}
+
+/** The notice for an applied intervention, or null if its effect is visible without one. */
+export function interventionNotice(
+  { hand, cuts }: SubmittedIntervention,
+  interventions: readonly Intervention[],
+  scenario: Scenario,
+  storm: { readonly storm: number },
+): Notice | null {
+  const made = lastUndoGroup(interventions);
+  // A "repair all" that repaired one fault is reported like that single repair.
+  const one = hand ?? (made.length === 1 ? made[0]! : null);
+  if (one === null) return { key: 'mended', parameters: storm, action: 'undo' };
+  if (one.kind === 'cut') return rerouteNotice(scenario, cuts, one.fibres);
+  return doneNotice(one);
+}

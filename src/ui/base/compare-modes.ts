@@ -1,0 +1,23 @@
+/** The run on screen beside its other choices, or a slider's other steps: as many as there is room for. */
+import type { SystemRecord } from '../../engine/internal.ts';
+import { changesTo, comparedChoices, optionInForce } from '../../store/run/choices.ts';
+import type { Control, Option } from '../../store/run/choices.ts';
+import { tuned } from '../../store/run/tuning.ts';
+import type { App } from '../../store/state/app.ts';
+import type { State, Switched } from '../../store/state/state.ts';
+
+/** Viewport size at which three maps fit side by side. */
+const WIDE = '(min-width: 56.25em) and (min-height: 37.5em)';
+
+export const runUnder = (state: State, control: Control, option: Option): Switched =>
+  tuned(state, ...changesTo(control, option, state), state.scenario.shown);
+
+export function compareOptions({ store, actions }: App, control: Control): void {
+  const state = store.getState();
+  const others = control.options.filter((option) => option !== optionInForce(control, state));
+  const capacity = matchMedia(WIDE).matches ? 2 : 1;
+  actions.compare(others.slice(0, capacity).map((option) => runUnder(state, control, option)));
+}
+
+export const compareModes = (app: App, record?: SystemRecord): void =>
+  compareOptions(app, comparedChoices(record, app.store.getState().scenario));

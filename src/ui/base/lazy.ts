@@ -1,0 +1,64 @@
+/** Lazy-loads code and messages along with the part of the page that needs them. */
+import { useEffect, useState } from 'react';
+import type { ValueKind } from '../../i18n/datatypes/record.ts';
+import type { Language } from '../../i18n/load.ts';
+import { useShell } from './context.ts';
+
+/** A chunk loader. Its identity is the cache key, so it must be stable. Code loaders ignore the language. */
+export type Load<Part> = (language: Language, valueKind?: ValueKind) => Promise<Part>;
+
+/** Cache of loaded chunks, so that a reopened panel renders immediately. */
+const fetched = new Map<Load<unknown>, Map<string, unknown>>();
+
+/** Messages depend on both the language and the kind of value in focus. */
+const cacheKey = (language: Language, valueKind: ValueKind): string => `${language} ${valueKind}`;
+
+function known<Part>(load: Load<Part>, language: Language, valueKind: ValueKind): Part | null {
+  return (fetched.get(load)?.get(cacheKey(language, valueKind)) as Part | undefined) ?? null;
+}
+
+/** Loads and caches a chunk. A failed load is retried on the next call. */
+export async function preload<Part>(
+  load: Load<Part>,
+  language: Language,
+  valueKind: ValueKind = 'rupees',
+): Promise<Part> {
+  const part = known(load, language, valueKind) ?? (await load(language, valueKind));
+  const others = fetched.get(load) ?? new Map<string, unknown>();
+  fetched.set(load, others.set(cacheKey(language, valueKind), part));
+  return part;
+}
+
+/**
+ * Returns the chunk in the current language, or the previous language's while it loads. Null until first loaded,
+ * or if `load` is null. `onMissing` gets the failed attempt; changing `attempt` retries.
+ */
+export function useLazy<Part>(
+  load: Load<Part> | null,
+  onMissing?: (attempt: number) => void,
+  attempt = 0,
+): Part | null {
+  const { language, kept: valueKind = 'rupees' } = useShell();
+  const [part, setPart] = useState(() => load && known(load, language, valueKind));
+  useEffect(() => {
+    if (!load) return undefined;
+    let wanted = true;
+    preload(load, language, valueKind)
+      .then((loaded) => {
+        if (wanted) setPart(() => loaded);
+      })
+      .catch(() => {
+        if (wanted) onMissing?.(attempt);
+      });
+    return () => {
+      wanted = false;
+    };
+  }, [load, language, valueKind, onMissing, attempt]);
+  return part;
+}
+
+/** Like `useLazy`, but closes the open panel and shows a notice if the download fails. */
+export function usePanelChunk<Part>(load: Load<Part>): Part | null {
+  const { app } = useShell();
+  return useLazy(load, app.actions.cannotOpen);
+}

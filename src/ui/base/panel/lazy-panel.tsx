@@ -1,0 +1,10 @@
+/** A panel whose code is lazy-loaded, to keep it out of the initial bundle. */
+import { createElement } from 'react';
+import type { ComponentType } from 'react';
+import { usePanelChunk } from '../lazy.ts';
+import type { Load } from '../lazy.ts';
+
+export function LazyPanel({ load }: { readonly load: Load<ComponentType> }) {
+  const panel = usePanelChunk(load);
+  return panel && createElement(panel);
+}

@@ -1,0 +1,29 @@
+/** The stack of panels that led to the open one, used for its Back button and to find the row that opened it. */
+import { createContext } from 'react';
+import { isPage } from '../../../store/state/destinations.ts';
+import { panelOf } from '../../../store/state/panels.ts';
+import type { Panel } from '../../../store/state/state.ts';
+
+export interface PanelStack {
+  /** Earlier panels. The last one opened the current panel. */
+  readonly before: readonly Panel[];
+  /** The panel that was just left with Back, or null. */
+  readonly left: Panel | null;
+}
+
+export const EMPTY_PANEL_STACK: PanelStack = { before: [], left: null };
+
+/** The stack after navigating from `open` to `next`: pops to `next` if present, else pushes. A page resets it. */
+export function nextPanelStack(
+  stack: PanelStack,
+  open: Panel | null,
+  next: Panel | null,
+): PanelStack {
+  if (open === null || next === null) return EMPTY_PANEL_STACK;
+  if (panelOf(open) === panelOf(next)) return stack;
+  const known = stack.before.findIndex((panel) => panelOf(panel) === panelOf(next));
+  if (known !== -1) return { before: stack.before.slice(0, known), left: open };
+  return isPage(next) ? EMPTY_PANEL_STACK : { before: [...stack.before, open], left: null };
+}
+
+export const PanelStackContext = createContext<PanelStack>(EMPTY_PANEL_STACK);

@@ -1,0 +1,16 @@
+import type { DisplayValue } from '../../engine/index.ts';
+import type { Messages } from '../../i18n/en.ts';
+
+/** Formats a key's value. Falls back to the numeric value `sees`, which is all that a wallet has. */
+export function displayValueText(
+  { outcome }: Messages,
+  shown: DisplayValue | null,
+  sees: number,
+): string {
+  const text = shown?.items.join(shown.as === 'lines' ? ' ' : ', ').trim() ?? '';
+  return text === '' ? outcome.sees({ sees }) : text;
+}
+
+/** Formats a key's value briefly, to fit a value label on the map. Falls back to the number `sees`. */
+export const signText = (words: Messages, shown: DisplayValue | null, sees: number): string =>
+  shown?.items.some((item) => item !== '') ? words.map.brief(shown) : words.outcome.sees({ sees });

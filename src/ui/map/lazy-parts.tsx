@@ -1,0 +1,44 @@
+/** Lazy-loaded parts of the map that the first render does not need. */
+import { useEffect, useState } from 'react';
+import type { ComponentProps } from 'react';
+import { lazyModule } from '../../store/app/lazy-module.ts';
+import type { LazyModule } from '../../store/app/lazy-module.ts';
+
+/** The map's menus and cards, loaded on the first touch or when one opens. */
+export const opened = lazyModule(() => import('./map-popups.tsx'));
+const ghost = lazyModule(() => import('./map-ghost.tsx'));
+export const drawnPlates = lazyModule(() => import('./plates.ts'));
+/** Placement of the group labels on a zoomed map. */
+export const closerPlates = lazyModule(() => import('../../render/zoomed-plates.ts'));
+
+/** Loads a lazy module once `wanted` is truthy. A failed load is retried when `wanted` changes. */
+export function useLazyMapPart<T>(
+  file: LazyModule<T>,
+  wanted: unknown,
+  onMissing?: () => void,
+): T | null {
+  const [loaded, setHere] = useState(file.now);
+  useEffect(() => {
+    if (wanted && !loaded) file.load().then(setHere, () => onMissing?.());
+  }, [file, wanted, loaded, onMissing]);
+  // If another caller has loaded the module meanwhile, use it in this render already.
+  return loaded ?? file.now();
+}
+
+type OpenedProps = ComponentProps<Awaited<ReturnType<typeof opened.load>>['MapPopups']>;
+
+export function LazyOpened(props: OpenedProps) {
+  const { picked, focused, model } = props;
+  const file = useLazyMapPart(
+    opened,
+    picked ?? (focused !== null || model.signs.some(({ copies }) => copies)),
+  );
+  return file && <file.MapPopups {...props} />;
+}
+
+type GhostProps = ComponentProps<Awaited<ReturnType<typeof ghost.load>>['MapGhost']>;
+
+export function LazyGhost(props: GhostProps) {
+  const file = useLazyMapPart(ghost, true);
+  return file && <file.MapGhost {...props} />;
+}

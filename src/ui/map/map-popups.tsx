@@ -1,0 +1,74 @@
+import { useEffect, useState } from 'react';
+import { lazyModule } from '../../store/app/lazy-module.ts';
+import type { MapLayout } from '../../render/layout.ts';
+import type { MapModel } from '../../render/map-model.ts';
+import { PickedButton } from './picked-button.tsx';
+import type { Picked, MapAction } from './picked-button.tsx';
+
+interface Actions {
+  readonly cableAction?: ((fibre: string) => MapAction | null) | undefined;
+  readonly signAction?: ((host: string) => MapAction | null) | undefined;
+  readonly onSign?: ((host: string) => void) | undefined;
+}
+
+interface MapPopupsProps {
+  readonly layout: MapLayout;
+  readonly model: MapModel;
+  readonly picked: Picked;
+  readonly focused: string | null;
+  readonly actions: Actions;
+  readonly onDone: () => void;
+}
+
+/** Lazy-loaded, because only some topologies have value labels shared by several replicas. */
+const cards = lazyModule(() => import('./city-card.tsx'));
+
+/** Loads the city cards. A failed load is retried whenever a value label is selected. */
+function useCards(wanted: boolean, picked: string | null) {
+  const [file, setFile] = useState(cards.now);
+  useEffect(() => {
+    if ((wanted || picked !== null) && !file) cards.load().then(setFile, () => undefined);
+  }, [wanted, picked, file]);
+  return file;
+}
+
+/** The map's popups: the action menu of the selected element, or the card of a city's replicas. */
+export function MapPopups(props: MapPopupsProps) {
+  const { layout, model, picked, actions, onDone } = props;
+  const city = model.signs.some(({ host, copies }) => host === picked?.id && copies);
+  return (
+    <>
+      <PickedButton {...{ layout, actions, onDone }} picked={city ? null : picked} />
+      <City {...props} />
+    </>
+  );
+}
+
+/** The replica card of the selected shared value label, or else a preview of the focused label. */
+function City({ layout, model, picked, focused, actions, onDone }: MapPopupsProps) {
+  const pickedHost = picked?.kind === 'sign' ? picked.id : null;
+  const file = useCards(
+    model.signs.some(({ copies }) => copies),
+    pickedHost,
+  );
+  const cityOf = (host: string | null) => {
+    const sign = model.signs.find((one) => one.host === host);
+    const box = layout.signs.find((one) => one.host === host);
+    return sign?.copies && box ? { sign, box, copies: sign.copies } : null;
+  };
+  if (!file) return null;
+  const { CityCard, CityPreview } = file;
+  const open = cityOf(pickedHost);
+  if (open) {
+    return (
+      <CityCard
+        key={open.sign.host}
+        {...{ layout, onDone, ...open }}
+        actionOf={(host) => actions.signAction?.(host) ?? null}
+        onCopy={(host) => actions.onSign?.(host)}
+      />
+    );
+  }
+  const seen = cityOf(focused);
+  return seen && <CityPreview {...{ layout, ...seen }} />;
+}

@@ -1,0 +1,54 @@
+/**
+ * A striped page frame shown while any system on screen has an injected bug, with the bug's name and a button to
+ * remove it. Screen readers are told when it appears and disappears.
+ */
+import { useState } from 'react';
+import type { App } from '../../../store/state/app.ts';
+import { enabledBugs } from '../../../store/run/fault-status.ts';
+import { disableBugsChanges } from '../../../store/run/bugs.ts';
+import { loadBugMessages } from '../../../i18n/load-bugs.ts';
+import { useApp } from '../../base/context.ts';
+import { useLazy } from '../../base/lazy.ts';
+import { useEverySystem, useSystems } from '../../base/systems.ts';
+import { enabledBugsSentence } from '../../text/bug-text.ts';
+import './bug-banner.css';
+
+/** The distinct names of all enabled bugs, separated by spaces. */
+const namesIn = (apps: readonly App[]): string =>
+  [...new Set(apps.flatMap(({ store }) => enabledBugs(store.getState().scenario)))].join(' ');
+
+export function BugBanner() {
+  const text = useLazy(loadBugMessages);
+  const apps = useSystems();
+  const names = useEverySystem(namesIn);
+  const bugs = names === '' ? [] : names.split(' ');
+  // Announce the fix only if a bug was enabled earlier.
+  const [wasBroken, setWasBroken] = useState(false);
+  if (names !== '' && !wasBroken) setWasBroken(true);
+  const locked = useApp((state) => state.lock !== 'none');
+  const disableBugs = () => {
+    for (const { store, actions } of apps) {
+      const changes = disableBugsChanges(store.getState().run);
+      if (changes.length > 0) actions.tune(changes);
+    }
+    // This button is about to be removed, so move the keyboard focus to the bar.
+    document.querySelector<HTMLElement>('.bar button')?.focus({ preventScroll: true });
+  };
+  return (
+    <>
+      <output className="sr-only">
+        {text && wasBroken && (names === '' ? text.isRight : enabledBugsSentence(text, bugs))}
+      </output>
+      {names !== '' && (
+        <aside className="striped" aria-label={text?.frame}>
+          <p>{text && enabledBugsSentence(text, bugs)}</p>
+          {text && !locked && (
+            <button type="button" onClick={disableBugs}>
+              {text.putRight}
+            </button>
+          )}
+        </aside>
+      )}
+    </>
+  );
+}

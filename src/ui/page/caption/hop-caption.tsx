@@ -1,0 +1,88 @@
+/**
+ * Captions for the opening's hop-by-hop mode: describes the result of each step, and skips hops that have nothing
+ * new to report.
+ */
+import { useCallback, useEffect, useMemo, useRef } from 'react';
+import { useShallow } from 'zustand/shallow';
+import type { LogEvent } from '../../../engine/index.ts';
+import type { State } from '../../../store/state/state.ts';
+import { loadInside } from '../../../i18n/load-inside.ts';
+import type { InsideMessages } from '../../../i18n/load-inside.ts';
+import { placesOf } from '../../text/places.ts';
+import { sentenceOf } from '../../text/sentence.ts';
+import { useActions, useApp, useShell, useMessages } from '../../base/context.ts';
+import { useLazy } from '../../base/lazy.ts';
+import { captionText } from '../../text/caption-text.ts';
+
+/** How long a skipped hop is shown: enough to see movement and that no press is needed. */
+const SKIP_DELAY_MS = 250;
+
+/** The latest log event about a user-initiated operation since the last intervention. Ignores lost messages. */
+function latestUserEvent({ feed, run, playhead }: State): LogEvent | null {
+  const since = run.interventions.findLast(({ at }) => at <= playhead)?.at ?? 0;
+  const lines = feed?.lines.filter(
+    ({ last, happening, operations }) =>
+      last >= since && happening.kind !== 'died' && operations.some(({ byHand }) => byHand),
+  );
+  return lines?.toSorted((a, b) => a.last - b.last).at(-1) ?? null;
+}
+
+export function HopCaption() {
+  const inside = useLazy(loadInside);
+  return inside && <Hop inside={inside} />;
+}
+
+function Hop({ inside }: { readonly inside: InsideMessages }) {
+  const words = useMessages();
+  const { screen } = useShell();
+  const scenario = useApp((state) => state.scenario);
+  const news = useApp(latestUserEvent);
+  const context = useMemo(
+    () => ({ words, inside, scenario, places: placesOf(words, scenario) }),
+    [words, inside, scenario],
+  );
+  const setCaption = useCallback(
+    (text: string | null) => screen.setState({ told: text }),
+    [screen],
+  );
+  useEffect(() => () => setCaption(null), [setCaption]);
+  useAutoAdvance(news && sentenceOf(context, news), setCaption);
+  return null;
+}
+
+/**
+ * Captions each hop, and advances automatically if the hop has nothing new. A new opening caption takes priority
+ * over the hop's sentence, since the phones already show the hop's effect.
+ */
+function useAutoAdvance(sentence: string | null, setCaption: (text: string | null) => void): void {
+  const { proceed } = useActions();
+  const words = useMessages();
+  const [playhead, caption, isShown, isThere] = useApp(
+    useShallow((state) => [
+      state.playhead,
+      captionText(words, state).main,
+      state.asked === 'next' && state.panel === null,
+      state.slice.time === state.playhead,
+    ]),
+  );
+  /** The last text shown and its playhead. At that playhead, wait for the user instead of advancing. */
+  const last = useRef({ sentence, caption: '', playhead: -1, captionAt: -1 });
+  useEffect(() => {
+    if (!isShown) {
+      setCaption(null);
+      return undefined;
+    }
+    const { current } = last;
+    // Record text as shown even before the frame has arrived, because the user may already advance.
+    const isNew = sentence !== null && sentence !== current.sentence;
+    const isNewCaption = caption !== current.caption;
+    if (isNew || isNewCaption) {
+      const captionAt = isNewCaption ? playhead : current.captionAt;
+      last.current = { sentence: sentence ?? current.sentence, caption, playhead, captionAt };
+      setCaption(captionAt === playhead ? null : sentence);
+    }
+    if (!isThere || last.current.playhead === playhead) return undefined;
+    const passing = setTimeout(proceed, SKIP_DELAY_MS);
+    return () => clearTimeout(passing);
+  }, [isShown, isThere, sentence, caption, playhead, proceed, setCaption]);
+}

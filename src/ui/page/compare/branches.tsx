@@ -1,0 +1,53 @@
+/** Compared branches of one run: how they differ, and their names on the timeline. */
+import type { Run } from '../../../engine/index.ts';
+import { divergenceTime } from '../../../store/run/branch-tree.ts';
+import type { State } from '../../../store/state/state.ts';
+import type { ComparedDifferences, CompareMessages } from '../../../i18n/load-compare.ts';
+import { useLazy } from '../../base/lazy.ts';
+import { loadCatalogues, useCreateTimelineText } from '../../text/time-kit.ts';
+import type { Catalogues } from '../../text/time-kit.ts';
+import { branchDisplayName } from '../../text/time-phrases.ts';
+
+export function runDifferences(runs: readonly Run[]): ComparedDifferences {
+  const differ = (part: (run: Run) => unknown): boolean =>
+    new Set(runs.map((run) => JSON.stringify(part(run)))).size > 1;
+  return {
+    systems: differ(({ mode, settings }) => [mode, settings]),
+    hands: differ(({ interventions }) => interventions),
+    seeds: differ(({ seed }) => seed),
+  };
+}
+
+interface BranchNameProps {
+  readonly says: CompareMessages;
+  readonly run: Run;
+  /** `onScreen` is the main run; `branches` are the saved branches. */
+  readonly onScreen: Run;
+  readonly branches: State['branches'];
+}
+
+/** A branch's user-given name, or else a description of how its interventions differ from the main run's. */
+export function BranchName(props: BranchNameProps) {
+  const { says: text, run, onScreen, branches } = props;
+  const catalogues = useLazy(loadCatalogues);
+  const given = branches.findLast(
+    (one) => one.name !== null && divergenceTime(one.run, run) === Infinity,
+  )?.name;
+  if (given) return given;
+  if (run === onScreen) return text.ownHands;
+  return catalogues ? <NameByInterventions {...{ catalogues, run, onScreen }} /> : text.otherHands;
+}
+
+function NameByInterventions(
+  props: Pick<BranchNameProps, 'run' | 'onScreen'> & { readonly catalogues: Catalogues },
+) {
+  const { run, onScreen, catalogues } = props;
+  const context = useCreateTimelineText(catalogues);
+  const { interventions } = run;
+  // Describe only the interventions, because the system's name is already shown beside this.
+  return branchDisplayName(context, onScreen, {
+    name: null,
+    run: { ...onScreen, interventions },
+    until: Infinity,
+  });
+}

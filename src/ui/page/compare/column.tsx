@@ -1,0 +1,153 @@
+/** One compared system's column: its mode, map, the phones' last replies and its result. */
+import type { ReactNode } from 'react';
+import { isTuned, isAsShipped, overridden, currentMode } from '../../../store/run/main-service.ts';
+import type { Phone } from '../../../store/state/state.ts';
+import type { CompareMessages } from '../../../i18n/load-compare.ts';
+import { personInitial, personName } from '../../../i18n/names.ts';
+import { OutcomeMark, ToolIcon } from '../../base/icons/icons.tsx';
+import { LiveMap } from '../map/map-wiring.tsx';
+import { askedHost } from '../../text/client-location.ts';
+import { ticketText } from '../../text/phone-text.ts';
+import { useMoment } from '../../proof/use-moment.ts';
+import { Replaying } from '../../base/replaying.tsx';
+import { useActions, useApp, useScreen, useMessages } from '../../base/context.ts';
+import { useRunName } from '../../base/controls.ts';
+import { shownPhones } from '../../base/screen.ts';
+import { displayValueText } from '../../base/value-text.ts';
+import { useLazy } from '../../base/lazy.ts';
+import { loadFlowPhone } from '../phones/phone-buttons.tsx';
+import { hasFlows } from '../trail/trail-place.tsx';
+import { Trouble } from '../trouble/trouble.tsx';
+import { ComparisonResult } from './result.tsx';
+import { ComparisonModeSelect } from './mode-select.tsx';
+import { ComparedModeName, modeDetail } from './mode-name.tsx';
+
+interface ColumnProps {
+  readonly says: CompareMessages;
+  readonly index: number;
+  readonly of: number;
+  /** The branch's name if the compared runs have different interventions, otherwise null. */
+  readonly future: ReactNode;
+}
+
+export function ComparisonColumn(place: ColumnProps) {
+  const { says: text, index, of } = place;
+  const blank = useApp(({ replaying }) => replaying === 'blank');
+  const shown = useMoment();
+  const broke = useApp(({ trouble }) => index > 0 && trouble !== null);
+  return (
+    <section
+      className="lane"
+      aria-label={text.system({ n: index + 1, of })}
+      data-blank={blank ? '' : undefined}
+    >
+      <Head {...place} />
+      <div className="map">
+        <LiveMap of={text.system({ n: index + 1, of })} />
+        {index === 0 && <Trouble />}
+        <div className="lane-said">
+          {!blank && <Replaying />}
+          {/* The main run's highlighted moment is shown in the toast area instead. */}
+          {index > 0 && shown && <shown.MomentPlate {...shown} />}
+          {broke && <p className="lane-broke">{text.broke}</p>}
+        </div>
+      </div>
+      <Phones />
+      <div className="lane-result only-wide">
+        <ComparisonResult says={text} />
+      </div>
+    </section>
+  );
+}
+
+function Head({ says: text, index, of, future: branchName }: ColumnProps) {
+  const words = useMessages();
+  const actions = useActions();
+  const mode = useApp(currentMode);
+  const scenario = useApp((state) => state.scenario);
+  const shipped = useApp(({ run }) => isAsShipped(run));
+  const overrides = overridden(scenario).length > 0;
+  const ownNumbers = isTuned(mode) || overrides;
+  const numbers = modeDetail(words, scenario, mode);
+  const { name } = useRunName();
+  const n = index + 1;
+  return (
+    <header className="lane-head">
+      <div className="lane-rule">
+        <span>
+          <ComparedModeName />
+          {shipped && <small>{text.asShipped}</small>}
+          {branchName !== null && <small>{branchName}</small>}
+        </span>
+        <ToolIcon kind="down" />
+        <ComparisonModeSelect says={text} n={n} />
+      </div>
+      {ownNumbers && (
+        <button
+          type="button"
+          className="link"
+          aria-label={text.numbersOf({ n, numbers })}
+          onClick={() => actions.openPanel('tunable')}
+        >
+          {text.numbers}
+        </button>
+      )}
+      {index > 0 && of > 2 && (
+        <button
+          type="button"
+          className="tool"
+          aria-label={text.remove({ n, rule: name, numbers })}
+          onClick={actions.giveUp}
+        >
+          <ToolIcon kind="close" />
+        </button>
+      )}
+      {overrides && <p>{words.tunable.overrides}</p>}
+    </header>
+  );
+}
+
+/** The phones' last replies from this system. All systems show the same phones. */
+function Phones() {
+  const phones = useApp((state) => state.slice.phones);
+  const screen = useScreen((state) => state);
+  const order = new Map(phones.map(({ client }, i) => [client, i]));
+  return (
+    <ul className="lane-phones">
+      {shownPhones(screen, phones).map((phone) => (
+        <PhoneLine key={phone.client} phone={phone} square={order.get(phone.client)! % 2 === 1} />
+      ))}
+    </ul>
+  );
+}
+
+function PhoneLine({ phone, square }: { readonly phone: Phone; readonly square: boolean }) {
+  const words = useMessages();
+  const host = useApp(({ scenario }) => (phone.last ? askedHost(scenario, phone.last) : ''));
+  const run = useRunName().name;
+  const ticket = phone.last && ticketText(words, phone.last, host, phone.shown);
+  const { client, balance, shown } = phone;
+  const name = personName(words, client);
+  const isFlow = useApp(hasFlows);
+  const flow = useLazy(isFlow ? loadFlowPhone : null);
+  return (
+    <li>
+      <span className={`badge badge-${square ? 'square' : 'disc'}`} aria-hidden="true">
+        {personInitial(words, client)}
+      </span>
+      <span className="sr-only">{name}</span>
+      {isFlow ? (
+        flow && <flow.FlowResult client={client} />
+      ) : (
+        <b>{balance === null ? '—' : displayValueText(words, shown, balance)}</b>
+      )}
+      {!isFlow && ticket && (
+        <output>
+          <span className="sr-only">{`${run}, ${name}: `}</span>
+          <OutcomeMark kind={ticket.mark} />
+          {ticket.head}
+        </output>
+      )}
+    </li>
+  );
+}

@@ -1,0 +1,90 @@
+/**
+ * Shows several systems side by side, replacing the map and its column. Each has its own map; all share one
+ * playhead and the same interventions. On a phone one is visible and the user swipes to the others.
+ */
+import { useRef, useState } from 'react';
+import { useShallow } from 'zustand/shallow';
+import type { App } from '../../../store/state/app.ts';
+import type { CompareMessages } from '../../../i18n/load-compare.ts';
+import { PanelHost } from '../panels.tsx';
+import { Shell, useApp, useShell } from '../../base/context.ts';
+import { useChoiceKey, useComparedChoices } from '../../base/controls.ts';
+import { ComparisonResult } from './result.tsx';
+import { ComparisonHeader } from './head.tsx';
+import { SharedPhoneControls } from './shared-controls.tsx';
+import { BranchName, runDifferences } from './branches.tsx';
+import { ComparisonColumn } from './column.tsx';
+import { CommonScales } from './scales.tsx';
+import { SystemTabs } from './system-tabs.tsx';
+import { useComparisonBack } from './use-comparison-back.ts';
+import './comparison-view.css';
+import './result.css';
+import './comparison-view-narrow.css';
+import './comparison-view-landscape.css';
+import './comparison-view-presenter.css';
+
+export function ComparisonView({ says: text }: { readonly says: CompareMessages }) {
+  useComparisonBack();
+  useChoiceKey(useComparedChoices());
+  const outer = useShell();
+  const { app } = outer;
+  const shell = { ...outer, page: app };
+  const track = useRef<HTMLDivElement>(null);
+  const [visibleIndex, setVisibleIndex] = useState(0);
+  const [run, comparedRuns, branches] = useApp(
+    useShallow((state) => [state.run, state.lanes, state.branches]),
+  );
+  const runs = [run, ...comparedRuns];
+  const differ = runDifferences(runs);
+  const apps: readonly App[] = [app, ...app.lanes()];
+  const go = (index: number) => {
+    const column = track.current?.children[index];
+    column?.scrollIntoView({ inline: 'start', block: 'nearest' });
+  };
+  return (
+    <CommonScales>
+      <section className="lanes" aria-labelledby="lanes-title" data-lanes={apps.length}>
+        <ComparisonHeader says={text} differ={differ}>
+          <SystemTabs {...{ says: text, apps, inSight: visibleIndex, go }} />
+        </ComparisonHeader>
+        <div
+          className="lanes-track"
+          ref={track}
+          onScroll={({ currentTarget: { scrollLeft, clientWidth } }) =>
+            setVisibleIndex(Math.round(scrollLeft / clientWidth))
+          }
+        >
+          {apps.map((each, i) => (
+            <Shell key={i} value={{ ...shell, app: each }}>
+              <ComparisonColumn
+                says={text}
+                index={i}
+                of={apps.length}
+                future={
+                  differ.hands && runs[i] ? (
+                    <BranchName {...{ says: text, branches }} run={runs[i]} onScreen={run} />
+                  ) : null
+                }
+              />
+            </Shell>
+          ))}
+        </div>
+        <ul className="lanes-ends only-phone" aria-label={text.ends} data-rows="">
+          {apps.map((each, i) => (
+            <Shell key={i} value={{ ...shell, app: each }}>
+              <li>
+                <ComparisonResult says={text} named />
+              </li>
+            </Shell>
+          ))}
+        </ul>
+        <SharedPhoneControls says={text} />
+        {apps.slice(1).map((each, i) => (
+          <Shell key={i} value={{ ...shell, app: each, runIndex: i + 2 }}>
+            <PanelHost />
+          </Shell>
+        ))}
+      </section>
+    </CommonScales>
+  );
+}

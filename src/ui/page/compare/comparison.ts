@@ -1,0 +1,106 @@
+/** The compared metrics of each system and the winners. Shared by the rows and the headline. */
+import type { Availability, Micros } from '../../../engine/index.ts';
+import { enabledBugs } from '../../../store/run/fault-status.ts';
+import { focusOf } from '../../../store/run/focus.ts';
+import { metricsOf } from '../../../store/run/metrics.ts';
+import type { Metrics, ShownSide, State } from '../../../store/state/state.ts';
+import { shortTime } from '../../../i18n/format.ts';
+import type { DashboardMessages } from '../../../i18n/load-dashboard.ts';
+import { availabilityGrade, consistencyOf, sumAvailability } from '../../text/figures.ts';
+
+export type ComparedSystem = Pick<State, 'scenario' | 'slice' | 'replaying' | 'trouble'>;
+
+export interface AvailabilityBars {
+  /** The sides of the latest partition; empty if there has been none. */
+  readonly sides: readonly ShownSide[];
+  /** Availability of all clients since the latest partition healed, or since the start. Null during a partition. */
+  readonly all: Availability | null;
+}
+
+export function availabilityBars({ periods, byPlace }: Metrics): AvailabilityBars {
+  const latest = periods.findLastIndex(({ sides }) => sides.length > 1);
+  const partition = periods[latest];
+  if (!partition) return { sides: [], all: sumAvailability(byPlace) };
+  const since = periods.slice(latest + 1).flatMap(({ sides }) => sides);
+  return { sides: partition.sides, all: partition.until === null ? null : sumAvailability(since) };
+}
+
+const hasRun = ({ replaying, trouble }: ComparedSystem): boolean =>
+  replaying !== 'blank' && trouble === null;
+
+const largest = (systems: readonly ComparedSystem[], of: (metrics: Metrics) => number[]): number =>
+  Math.max(1, ...systems.filter(hasRun).flatMap(({ slice }) => of(metricsOf(slice))));
+
+/** The count that fills a consistency bar, common to all systems. */
+export const countScale = (systems: readonly ComparedSystem[]): number =>
+  largest(systems, ({ violations, staleReads, lostWrites }) => [
+    violations,
+    staleReads,
+    lostWrites,
+  ]);
+
+export const latencyScale = (systems: readonly ComparedSystem[]): Micros =>
+  largest(systems, ({ writeLatency }) => [writeLatency.p99 ?? 0]);
+
+/** The best systems per criterion, as indices into the list of systems. */
+export interface Winners {
+  /** The number of sides in the latest partition; 0 without one, or while a side has had no request. */
+  readonly sides: number;
+  readonly available: readonly number[];
+  /** The lowest availability among the `available` systems. */
+  readonly worstAvailable: Availability | null;
+  /** Among the systems whose data is a register, and those whose data merges. Null: there are none. */
+  readonly linearizable: readonly number[] | null;
+  readonly converged: readonly number[] | null;
+  readonly fastest: readonly number[];
+  readonly bestP50: Micros | null;
+}
+
+const positions = <T>(all: readonly T[], holds: (one: T) => boolean): number[] =>
+  all.flatMap((one, index) => (holds(one) ? [index] : []));
+
+/** The figures that decide a system's availability. Sides without requests are left out. */
+function judged(metrics: Metrics): Availability[] {
+  const { sides, all } = availabilityBars(metrics);
+  return (sides.length > 0 ? sides : [all!]).filter(({ closed }) => closed > 0);
+}
+
+/** Null until every system has finished a request, or if any has an injected bug, which would misrepresent its mode. */
+export function winnersOf(
+  text: DashboardMessages,
+  systems: readonly ComparedSystem[],
+): Winners | null {
+  const isSound = (system: ComparedSystem) =>
+    hasRun(system) && enabledBugs(system.scenario).length === 0;
+  if (systems.length === 0 || !systems.every(isSound)) return null;
+  const metrics = systems.map(({ slice }) => metricsOf(slice));
+  const figures = metrics.map(judged);
+  if (figures.some((each) => each.length === 0)) return null;
+  const available = positions(figures, (each) =>
+    each.every((figure) => availabilityGrade(figure) === 'good'),
+  );
+  const worstFirst = available
+    .flatMap((index) => figures[index]!)
+    .sort((a, b) => a.answered / a.closed - b.answered / b.closed);
+  const medians = metrics.map(({ writeLatency }) => writeLatency.p50);
+  const measured = medians.filter((p50) => p50 !== null);
+  const bestP50 = measured.length === 0 ? null : Math.min(...measured);
+  const { sides } = availabilityBars(metrics[0]!);
+  const consistentAmong = (kind: 'isRegister' | 'merges'): number[] | null => {
+    const among = positions(systems, ({ scenario }) => focusOf(scenario)[kind]);
+    const isGood = (index: number): boolean =>
+      consistencyOf(text, systems[index]!.scenario, metrics[index]!).grade === 'good';
+    return among.length === 0 ? null : among.filter(isGood);
+  };
+  return {
+    // Claim "on both sides" only once every side has had a request.
+    sides: figures.every((each) => each.length === sides.length) ? sides.length : 0,
+    available,
+    worstAvailable: worstFirst[0] ?? null,
+    linearizable: consistentAmong('isRegister'),
+    converged: consistentAmong('merges'),
+    // Latencies that print the same count as a tie.
+    fastest: positions(medians, (p50) => p50 !== null && shortTime(p50) === shortTime(bestP50!)),
+    bestP50,
+  };
+}

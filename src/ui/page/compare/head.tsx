@@ -1,0 +1,68 @@
+/** The comparison's header: the headline (or else an explanation), and the Add and Close buttons. */
+import type { ReactNode } from 'react';
+import { optionInForce } from '../../../store/run/choices.ts';
+import type { App } from '../../../store/state/app.ts';
+import type { ComparedDifferences, CompareMessages } from '../../../i18n/load-compare.ts';
+import { useActions, useApp, useScreen, useShell } from '../../base/context.ts';
+import { runUnder } from '../../base/compare-modes.ts';
+import { useComparedChoices } from '../../base/controls.ts';
+import { ToolIcon } from '../../base/icons/icons.tsx';
+import { useEverySystem } from '../../base/systems.ts';
+import { headlineOf, systemNames } from './headline.ts';
+
+/** Maximum number of compared systems, including the main system. */
+const MAX_SYSTEMS = 3;
+
+const statesOf = (apps: readonly App[]) => apps.map(({ store }) => store.getState());
+
+export function ComparisonHeader(props: {
+  readonly says: CompareMessages;
+  readonly differ: ComparedDifferences;
+  readonly children: ReactNode;
+}) {
+  const { says: text, differ, children } = props;
+  const actions = useActions();
+  const shell = useShell();
+  const { app } = shell;
+  const choices = useComparedChoices();
+  const comparedRuns = useApp((state) => state.lanes);
+  const stepCaption = useScreen((state) => state.told);
+  // The presentation remote steps through the first system's events.
+  const first = useEverySystem((apps) => systemNames(shell, statesOf(apps))[0]);
+  // A difference is due to the mode only if interventions and delays are the same.
+  const comparable = !differ.hands && !differ.seeds;
+  const headline = useEverySystem((apps) =>
+    comparable ? headlineOf(shell, text, statesOf(apps)) : null,
+  );
+  const add = () => {
+    const here = app.store.getState();
+    const beside = statesOf(app.lanes());
+    const shown = [here, ...beside].map((state) => optionInForce(choices, state));
+    const option = choices.options.find((each) => !shown.includes(each)) ?? choices.options.at(-1)!;
+    actions.compare([...beside, runUnder(here, choices, option)]);
+  };
+  const isHeadline = stepCaption === null && headline !== null;
+  return (
+    <header className="lanes-head">
+      <h1 id="lanes-title">{text.title}</h1>
+      <p className="lanes-lead" data-headline={isHeadline ? '' : undefined}>
+        {stepCaption === null ? (headline ?? text.means(differ)) : `${first}: ${stepCaption}`}
+      </p>
+      {children}
+      {comparedRuns.length + 1 < MAX_SYSTEMS && (
+        <button type="button" className="button quiet only-wide" onClick={add}>
+          {text.add}
+        </button>
+      )}
+      <button
+        type="button"
+        className="button quiet lanes-close"
+        aria-label={text.close}
+        onClick={() => actions.compare([])}
+      >
+        <ToolIcon kind="close" />
+        <span className="only-wide">{text.close}</span>
+      </button>
+    </header>
+  );
+}

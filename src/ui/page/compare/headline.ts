@@ -1,0 +1,46 @@
+/** The comparison in one line: which systems are available, which are linearizable, and which is fastest. */
+import type { State } from '../../../store/state/state.ts';
+import { shortTime } from '../../../i18n/format.ts';
+import type { CompareMessages } from '../../../i18n/load-compare.ts';
+import type { ShellContext } from '../../base/context.ts';
+import { runName } from '../../base/controls.ts';
+import { availabilityText } from '../../text/figures.ts';
+import { winnersOf } from './comparison.ts';
+import type { ComparedSystem } from './comparison.ts';
+
+type Named = ComparedSystem & Pick<State, 'run' | 'mode'>;
+
+/** By its choice, and by its position too where another has the same. */
+export function systemNames(
+  shell: Pick<ShellContext, 'system' | 'words'>,
+  systems: readonly Named[],
+): string[] {
+  const names = systems.map((system) => runName(shell, system, systems).name);
+  return names.map((name, index) =>
+    names.indexOf(name) === names.lastIndexOf(name) ? name : `${name}\u00a0#${index + 1}`,
+  );
+}
+
+/** Null while there is nothing to compare. */
+export function headlineOf(
+  shell: Pick<ShellContext, 'system' | 'words'>,
+  text: CompareMessages,
+  systems: readonly Named[],
+): string | null {
+  const winners = winnersOf(text.rows, systems);
+  if (!winners) return null;
+  const { headline, rows } = text;
+  const names = systemNames(shell, systems);
+  const part = (label: string, those: readonly number[], figure?: string | null): string => {
+    const who = those.map((index) => names[index]).join(', ') || headline.none;
+    return figure ? `${label}: ${who} (${figure})` : `${label}: ${who}`;
+  };
+  const { worstAvailable: worst, bestP50 } = winners;
+  return [
+    part(headline.available(winners), winners.available, worst && availabilityText(worst)),
+    ...(['linearizable', 'converged'] as const).flatMap((kind) =>
+      winners[kind] ? [part(rows.consistency[kind], winners[kind])] : [],
+    ),
+    ...(bestP50 === null ? [] : [part(headline.fastest, winners.fastest, shortTime(bestP50))]),
+  ].join('\u00a0· ');
+}

@@ -1,0 +1,14 @@
+/** Lazy-loads the comparison view and its messages. */
+import { loadCompareMessages } from '../../../i18n/load-compare.ts';
+import type { CompareMessages } from '../../../i18n/load-compare.ts';
+import type { Load } from '../../base/lazy.ts';
+
+type Kit = { readonly says: CompareMessages } & typeof import('./comparison-view.tsx');
+
+export const loadComparisonView: Load<Kit> = async (language) => {
+  const [text, parts] = await Promise.all([
+    loadCompareMessages(language),
+    import('./comparison-view.tsx'),
+  ]);
+  return { says: text, ...parts };
+};

@@ -1,0 +1,28 @@
+/** The mode's technical name, such as "CP". */
+import type { Mode, Scenario } from '../../../engine/index.ts';
+import { levelsOf } from '../../../store/run/groups.ts';
+import { isVoted, currentMode } from '../../../store/run/main-service.ts';
+import type { Messages } from '../../../i18n/en.ts';
+import { useApp, useShell } from '../../base/context.ts';
+import { useRunName } from '../../base/controls.ts';
+
+/** "Raft", or "N 5, R 3, W 3". Region-aware consistency levels are spelled out instead. */
+export function modeDetail(words: Messages, scenario: Scenario, mode: Mode): string {
+  if (isVoted(mode)) return words.rules[mode].system;
+  const { read, write } = levelsOf(scenario, mode);
+  return read.where === 'anywhere' && write.where === 'anywhere'
+    ? `N\u00a0${write.of}, R\u00a0${read.need}, W\u00a0${write.need}`
+    : words.rule.levels({ writes: write, reads: read });
+}
+
+export function ComparedModeName() {
+  const { words } = useShell();
+  const { name, detail } = useRunName();
+  const mode = useApp(currentMode);
+  const scenario = useApp((state) => state.scenario);
+  return (
+    <b className="lane-name">
+      <strong>{name}</strong> <small>{detail ?? modeDetail(words, scenario, mode)}</small>
+    </b>
+  );
+}

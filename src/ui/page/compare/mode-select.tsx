@@ -1,0 +1,14 @@
+/** A transparent native select for the mode, laid over the element that shows the current mode. */
+import type { CompareMessages } from '../../../i18n/load-compare.ts';
+import { useComparedChoices } from '../../base/controls.ts';
+import { OptionSelect } from '../../base/option-select.tsx';
+
+export function ComparisonModeSelect({
+  says: text,
+  n,
+}: {
+  readonly says: CompareMessages;
+  readonly n: number;
+}) {
+  return <OptionSelect control={useComparedChoices()} label={text.rule({ n })} />;
+}

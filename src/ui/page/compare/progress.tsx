@@ -1,0 +1,22 @@
+/** Shows replay progress in place of a compared system's result. */
+import { useShallow } from 'zustand/shallow';
+import { useActions, useApp, useMessages } from '../../base/context.ts';
+
+export function ComparisonProgress({ name }: { readonly name?: string | undefined }) {
+  const words = useMessages();
+  const actions = useActions();
+  const [reached, to] = useApp(useShallow((state) => [state.reached, state.playhead]));
+  const progressText = words.free.replayed({ reached: Math.min(reached, to), to });
+  return (
+    <div className="lane-end lane-working">
+      <span>
+        {name !== undefined && <b>{name}: </b>}
+        {progressText}
+        <progress aria-label={progressText} max={to} value={reached} />
+      </span>
+      <button type="button" className="replay-stop" onClick={actions.giveUp}>
+        {words.buttons.giveUp}
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,24 @@
+/** What a system came to: its rows, and its scoreboard. */
+import type { CompareMessages } from '../../../i18n/load-compare.ts';
+import { useApp } from '../../base/context.ts';
+import { useRunName } from '../../base/controls.ts';
+import { Scoreboard } from '../scoreboard/scoreboard.tsx';
+import { ComparisonRows } from './rows.tsx';
+import { ComparisonProgress } from './progress.tsx';
+
+interface ComparisonResultProps {
+  readonly says: CompareMessages;
+  /** True if the result is listed away from its map and so needs the system's name. */
+  readonly named?: boolean;
+}
+
+export function ComparisonResult({ says: text, named = false }: ComparisonResultProps) {
+  const { name } = useRunName();
+  const isLoading = useApp(({ replaying }) => replaying === 'blank');
+  if (isLoading) return <ComparisonProgress name={named ? name : undefined} />;
+  return (
+    <ComparisonRows says={text} name={named && <h2>{name}</h2>}>
+      <Scoreboard of={name} />
+    </ComparisonRows>
+  );
+}

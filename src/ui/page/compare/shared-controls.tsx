@@ -1,0 +1,38 @@
+/** One set of phone buttons that acts on all compared systems. */
+import { useApp, useScreen, useShell } from '../../base/context.ts';
+import { shownPhones } from '../../base/screen.ts';
+import { PhoneButtons } from '../phones/phone-buttons.tsx';
+import { Owner } from '../phones/phone-row.tsx';
+import { hasFlows } from '../trail/trail-place.tsx';
+import { personInitial, personName } from '../../../i18n/names.ts';
+import type { CompareMessages } from '../../../i18n/load-compare.ts';
+
+export function SharedPhoneControls({ says: text }: { readonly says: CompareMessages }) {
+  const { words } = useShell();
+  const phones = useApp((state) => state.slice.phones);
+  const screen = useScreen((state) => state);
+  const isFlow = useApp(hasFlows);
+  if (phones.length === 0) return null;
+  return (
+    <section className="lanes-hands" aria-label={text.hands}>
+      <b>{text.hands}</b>
+      {shownPhones(screen, phones).map(({ client }, index) => {
+        const name = personName(words, client);
+        const square = phones.findIndex((phone) => phone.client === client) % 2 === 1;
+        return (
+          <div key={client}>
+            <span className={`badge badge-${square ? 'square' : 'disc'}`} aria-hidden="true">
+              {personInitial(words, client)}
+            </span>
+            {isFlow ? (
+              <Owner client={client} name={name} index={index} />
+            ) : (
+              <span className="only-wide">{name}</span>
+            )}
+            <PhoneButtons client={client} index={index} name={name} />
+          </div>
+        );
+      })}
+    </section>
+  );
+}

@@ -1,0 +1,17 @@
+/** Adds a history entry for the comparison, so that the browser's Back returns to the single system. */
+import { useEffect } from 'react';
+import { above, enterOverlay, leaveOverlay } from '../../base/back.ts';
+import { useShell } from '../../base/context.ts';
+
+export function useComparisonBack(): void {
+  const { app } = useShell();
+  useEffect(() => {
+    const { embedded } = app.store.getState();
+    // Skip the entry if a link opened the comparison directly, or if embedded, where Back belongs to the host
+    // page.
+    const hasNavigated = above() > 0 || navigator.userActivation?.hasBeenActive;
+    if (embedded || !hasNavigated) return undefined;
+    enterOverlay('beside', { close: () => app.actions.compare([]) });
+    return () => leaveOverlay('beside');
+  }, [app]);
+}

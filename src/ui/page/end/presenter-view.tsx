@@ -1,0 +1,110 @@
+/** Presenter view's additions to the page: a caption for each step of the remote, and Back, Leave and Next buttons. */
+import { useEffect } from 'react';
+import { useShallow } from 'zustand/shallow';
+import { useStore } from 'zustand';
+import { loadPresenterMessages } from '../../../i18n/load-presenter.ts';
+import type { PresenterMessages } from '../../../i18n/load-presenter.ts';
+import { ToolIcon } from '../../base/icons/icons.tsx';
+import { useApp, useScreen, useShell, useMessages } from '../../base/context.ts';
+import { useLazy } from '../../base/lazy.ts';
+import { loadTexts } from '../../base/load-system.ts';
+import { loadCatalogues, useCreateTimelineText } from '../../text/time-kit.ts';
+import type { Catalogues } from '../../text/time-kit.ts';
+import {
+  goBack,
+  goOn,
+  presenterStore,
+  nextDemoStep,
+  priceOf,
+} from '../../panels/presenter/presenter-navigation.ts';
+import { demoStepText } from '../../panels/presenter/demo-steps.ts';
+import { useSaid } from '../../panels/systems/use-said.ts';
+import { useStepText } from '../../panels/timeline/use-step-text.ts';
+
+export function PresenterView() {
+  const shell = useShell();
+  const words = useMessages();
+  const text = useLazy(loadPresenterMessages);
+  const catalogues = useLazy(loadCatalogues);
+  const free = useApp((state) => state.beat === null);
+  const { system } = shell;
+  useEffect(() => presenterStore.setState({ system }), [system]);
+  return (
+    <>
+      {text && catalogues && <StepCaption {...{ says: text, catalogues }} />}
+      {text && <Price says={text} />}
+      {text && (
+        <>
+          {/* A phone has no remote and no space for all tools, so it gets only Back, Leave and Next. */}
+          <button type="button" className="tool room-tool only-phone" onClick={() => goBack(shell)}>
+            <ToolIcon kind="undo" />
+            <span>{words.buttons.back}</span>
+          </button>
+          <button
+            type="button"
+            className="tool room-tool room-leave"
+            onClick={() => shell.screen.setState({ room: false })}
+          >
+            <ToolIcon kind="close" />
+            <span>{text.leave}</span>
+          </button>
+        </>
+      )}
+      {/* The opening has its own Next button. */}
+      {free && text && (
+        <button type="button" className="button room-next" onClick={() => goOn(shell)}>
+          {words.buttons.next}
+        </button>
+      )}
+    </>
+  );
+}
+
+/** Writes the description of the current step into the main caption. */
+function StepCaption(props: { readonly says: PresenterMessages; readonly catalogues: Catalogues }) {
+  const { says: text, catalogues } = props;
+  const { screen } = useShell();
+  const context = useCreateTimelineText(catalogues);
+  const none = { before: text.begins, after: '' };
+  const stepped = useStepText({ ...context, says: { ...context.says, none } });
+  const guideCaption = useGuideCaption(text);
+  const caption = guideCaption ?? stepped;
+  useEffect(() => {
+    // '' means that the next event is not known yet; do not claim that there is none.
+    screen.setState({ told: caption === '' ? null : caption });
+    return () => screen.setState({ told: null });
+  }, [screen, caption]);
+  return null;
+}
+
+/** The key latency figure, shown large over the map. Hidden from screen readers, which get it from the caption. */
+function Price({ says: text }: { readonly says: PresenterMessages }) {
+  const shown = useStore(presenterStore);
+  const price = useApp(useShallow((state) => (shown.offered ? null : priceOf(state, shown))));
+  return (
+    price && (
+      <p className="room-price" aria-hidden="true">
+        {text.dailyPrice(price)}
+      </p>
+    )
+  );
+}
+
+/** Caption for the next suggested demo, or for the modes' cost without a partition. Null if neither applies. */
+function useGuideCaption(text: PresenterMessages): string | null {
+  const shell = useShell();
+  const shown = useStore(presenterStore);
+  const screen = useScreen((state) => state);
+  const said = useSaid();
+  const texts = useLazy(loadTexts);
+  return useApp(
+    useShallow((state) => {
+      if (state.beat !== null && state.beat !== 'end') return null;
+      if (shown.offered)
+        return texts && demoStepText(shell, text, texts, nextDemoStep(shell, screen, shown));
+      if (state.beat !== null || said !== null) return said;
+      const price = priceOf(state, shown);
+      return price && text.dailyPrice(price);
+    }),
+  );
+}

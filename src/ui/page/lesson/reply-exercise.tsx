@@ -1,0 +1,110 @@
+/**
+ * An exercise in which the learner chooses two replicas' replies, and the checker tests them in both possible
+ * executions.
+ */
+import { useState } from 'react';
+import type { ProofReplies, ProofWorld } from '../../../engine/index.ts';
+import { isSound } from '../../../store/lesson/form.ts';
+import { list } from '../../../i18n/format.ts';
+import { personName, placeName } from '../../../i18n/names.ts';
+import { useApp } from '../../base/context.ts';
+import { usePlayer } from '../../panels/learn/kit.ts';
+import { Tick } from '../../panels/learn/tick.tsx';
+import { useEntry } from './step.ts';
+import type { StepProps } from './step.ts';
+
+export function ReplyExercise({ tongue: { words, says: all }, progress }: StepProps) {
+  const { desk: messages } = all;
+  const player = usePlayer();
+  const entry = useEntry<HTMLDivElement>();
+  const clients = useApp((state) => state.scenario.clients);
+  // Holds a partial answer. The lesson player takes over once both replies are chosen.
+  const [begun, setBegun] = useState<Partial<ProofReplies>>({});
+  const exercise = progress.marks[progress.step]?.desk;
+  const judged = exercise?.judged ?? [];
+  const position = progress.tried.at(-1) ?? -1;
+  const given = judged[position]?.answers ?? begun;
+  const about = (id = '') => ({
+    name: personName(words, id),
+    place: placeName(words, clients.find((client) => client.id === id)?.host ?? ''),
+  });
+  const [payer, asker] = [about(exercise?.payer), about(exercise?.asker)];
+  const positionOf = ({ confirms, tells }: Partial<ProofReplies>): number =>
+    judged.findIndex(({ answers }) => answers.confirms === confirms && answers.tells === tells);
+  const give = (answer: Partial<ProofReplies>): void => {
+    const next = { ...given, ...answer };
+    setBegun(next);
+    if (positionOf(next) >= 0) player.answer(positionOf(next));
+  };
+  const row = <Field extends keyof ProofReplies>(
+    field: Field,
+    label: string,
+    text: (value: ProofReplies[Field]) => string,
+  ) => (
+    <fieldset className="lesson-choice">
+      <legend>{label}</legend>
+      {[...new Set(judged.map(({ answers }) => answers[field]))].map((value) => (
+        <button
+          key={String(value)}
+          type="button"
+          aria-pressed={given[field] === value}
+          onClick={() => give({ [field]: value })}
+        >
+          {text(value)}
+        </button>
+      ))}
+    </fieldset>
+  );
+  const lostIn = ({ oneStory, refused }: ProofWorld): string => {
+    const names = refused.map((id) => personName(words, id));
+    const lost = [
+      ...(oneStory ? [] : [messages.lostC]),
+      ...(names.length > 0 ? [messages.lostA({ names: list(names, words.and) })] : []),
+    ];
+    return lost.join(' ') || messages.sound;
+  };
+  const worlds = judged[position]?.worlds;
+  const isOver = judged.length > 0 && progress.tried.length === judged.length;
+  return (
+    <div ref={entry} tabIndex={-1} className="lesson-below lesson-desk">
+      {exercise &&
+        row('confirms', messages.tells(payer), (yes) =>
+          yes ? words.outcome.paid : messages.refuses,
+        )}
+      {exercise &&
+        row('tells', messages.tells(asker), (sees) =>
+          sees === null ? messages.refuses : words.outcome.sees({ sees }),
+        )}
+      <div aria-live="polite" aria-atomic="true">
+        <div className="lesson-worlds" hidden={!exercise}>
+          {[messages.pays(payer), messages.paysNot(payer)].map((name, index) => {
+            const world = worlds?.[index];
+            return (
+              <button
+                key={name}
+                type="button"
+                disabled={!world}
+                aria-pressed={world === progress.world}
+                onClick={() => player.answer(position, world?.pays)}
+              >
+                <b>
+                  <Tick is={world ? (isSound(world) ? 'met' : 'wrong') : 'open'} /> {name}
+                </b>{' '}
+                {world && lostIn(world)}
+                {world && (
+                  <small> {world === progress.world ? messages.onMap : messages.showIt}</small>
+                )}
+              </button>
+            );
+          })}
+        </div>
+        <p className="lesson-seeds">
+          {exercise
+            ? messages.tried({ n: progress.tried.length, of: judged.length })
+            : all.bet.marking}{' '}
+          {isOver && !judged.some((one) => one.worlds.every(isSound)) && <b>{messages.none}</b>}
+        </p>
+      </div>
+    </div>
+  );
+}

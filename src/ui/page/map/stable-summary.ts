@@ -1,0 +1,39 @@
+/** Serialises the parts of a run summary that the map shows. Summaries with equal keys render the same map. */
+import type { RunSummary } from '../../../store/state/state.ts';
+
+const mapKeyOf = ({
+  cuts,
+  groups,
+  refusing,
+  phones,
+  faults,
+  gathering,
+  signs,
+  looks,
+  serviceSigns,
+}: RunSummary): string =>
+  JSON.stringify([
+    cuts,
+    groups,
+    refusing,
+    phones.map(({ client }) => client),
+    faults,
+    gathering,
+    signs,
+    looks,
+    serviceSigns,
+  ]);
+
+/** Returns a memoising function that keeps returning the same summary until a part shown on the map changes. */
+export function stableMapSummary(): (slice: RunSummary) => RunSummary {
+  let [seen, shown]: (RunSummary | null)[] = [null, null];
+  let looks = '';
+  return (slice) => {
+    if (shown && slice === seen) return shown;
+    seen = slice;
+    const now = mapKeyOf(slice);
+    if (!shown || now !== looks) shown = slice;
+    looks = now;
+    return shown;
+  };
+}

@@ -1,0 +1,84 @@
+/** The map's fault layers and menus, lazy-loaded once there is a fault to show or an action to offer. */
+import { useCallback, useEffect, useState } from 'react';
+import type { State } from '../../../store/state/state.ts';
+import type { ReplicaFrame } from '../../../store/state/app.ts';
+import { useFaultKit } from '../../panels/faults/use-fault-kit.ts';
+import type { FaultKit } from '../../panels/faults/use-fault-kit.ts';
+import { dotsOf } from './dots.ts';
+import { useApp, useScreen, useShell } from '../../base/context.ts';
+
+/** No operations are passed, because hit-testing message dots does not need their labels. */
+const NO_OPERATIONS: Parameters<typeof dotsOf>[0]['operations'] = new Map();
+
+export type LoadedFaultLayers = ReturnType<FaultKit['tools']['faultMapLayers']>;
+
+const anyFault = ({
+  blocked,
+  held,
+  fibres,
+  hosts,
+  moved,
+  messages,
+}: State['slice']['faults']): boolean =>
+  blocked.length + held.length > 0 ||
+  messages !== undefined ||
+  [fibres, hosts, moved].some((faults) => Object.keys(faults).length > 0);
+
+/** True if messages can be tapped: the run is paused and a phone is waiting for a reply. */
+const isTouchable = ({ playing, slice }: Pick<State, 'slice' | 'playing'>): boolean =>
+  !playing && slice.phones.some(({ last }) => last?.outcome === null);
+
+/**
+ * The map's fault layers, or null if not needed or not loaded. `want` requests them on user interaction, and
+ * retries a failed load.
+ */
+export function useFaultLayers(
+  state: Pick<State, 'scenario' | 'slice' | 'panel' | 'beat'>,
+  replicas: readonly ReplicaFrame[],
+  onHold: (held: boolean) => void,
+  /** True if several maps are shown; faults specific to this system are then labelled on its map. */
+  isOneOfSeveral: boolean,
+): { readonly hands: LoadedFaultLayers | null; readonly want: () => void } {
+  const { app, words, screen } = useShell();
+  const [reached, setReached] = useState(0);
+  const storm = useScreen((all) => all.storm);
+  const free = state.beat === null;
+  // Read from the store, because `state.slice` is not updated for every reply.
+  const touchable = useApp(isTouchable);
+  const wanted = reached > 0 || storm !== null || touchable || anyFault(state.slice.faults);
+  const onMissing = useCallback(
+    () => app.store.setState({ notice: { key: 'notFetched', parameters: {} } }),
+    [app],
+  );
+  const kit = useFaultKit(free && wanted, reached, onMissing);
+  useEffect(() => {
+    // Opening a panel or restarting the opening cancels the storm being aimed.
+    if (storm !== null && (!free || state.panel !== null)) screen.setState({ storm: null });
+  }, [free, state.panel, storm, screen]);
+  const want = () => setReached((times) => times + 1);
+  if (!free || kit === null || kit === 'missing') return { hands: null, want };
+  const layers = kit.tools.faultMapLayers({
+    app,
+    words,
+    says: kit.says,
+    state,
+    replicas,
+    storm,
+    onStormGone: () => screen.setState({ storm: null }),
+    onHold,
+    isOneOfSeveral,
+    dotsOf: (frame) =>
+      dotsOf({
+        frame,
+        scenario: state.scenario,
+        operations: NO_OPERATIONS,
+        words,
+        factor: app.store.getState().speed.factor,
+      }),
+    onAim: (aim) => {
+      screen.setState({ aim: { ...screen.getState().aim, ...aim } });
+      app.actions.openPanel('break');
+    },
+  });
+  return { hands: layers, want };
+}

@@ -1,0 +1,90 @@
+/** Measures the phone cards beside the map and the overlays that cover parts of it. */
+import { useLayoutEffect, useState } from 'react';
+import type { RefObject } from 'react';
+import type { Beat } from '../../../store/state/state.ts';
+import type { Rect } from '../../../render/geometry.ts';
+import { kindFor } from '../../../render/layout.ts';
+
+export interface MapSurroundings {
+  /** True for the phone layout, where value labels show short names. */
+  readonly phone: boolean;
+  /** Vertical centre of each phone card, in map pixels. Empty unless the cards are beside the map. */
+  readonly tethers: readonly { readonly client: string; readonly y: number }[];
+  readonly reserved: readonly Rect[];
+}
+
+/** Selector for a phone: a card in the opening, a row in free play. */
+export const PHONES = '.phone, .phone-row';
+const OVERLAYS = '[data-map-overlay], .corner, .system-place';
+
+const NOTHING: MapSurroundings = { phone: false, tethers: [], reserved: [] };
+
+/** Measures again whenever an element resizes, and on each opening step, which adds and removes elements. */
+export function useMapSurroundings(
+  map: RefObject<HTMLElement | null>,
+  beat: Beat | null,
+): MapSurroundings {
+  const [measures, setMeasures] = useState(NOTHING);
+  useLayoutEffect(() => {
+    const stage = map.current?.closest(`.stage[data-beat='${beat ?? 'free'}']`);
+    const area = map.current;
+    if (!stage || !area) return;
+    const measure = (): void => {
+      const origin = area.getBoundingClientRect();
+      const inStage = (element: Element): Rect => {
+        const box = element.getBoundingClientRect();
+        return {
+          x: Math.round(box.x - origin.x),
+          y: Math.round(box.y - origin.y),
+          width: Math.round(box.width),
+          height: Math.round(box.height),
+        };
+      };
+      const cards = [...stage.querySelectorAll<HTMLElement>(PHONES)].map((card) => ({
+        client: card.dataset['client'] ?? '',
+        rect: inStage(card),
+      }));
+      const phone = origin.width > 0 && kindFor(origin) === 'phone';
+      const isColumn = new Set(cards.map(({ rect }) => rect.x)).size === 1;
+      const next: MapSurroundings = {
+        phone,
+        // No tethers in the phone layout; only the badges link a card to its pin there.
+        tethers: cards
+          .filter(({ rect }) => !phone && isColumn && rect.x >= origin.width && origin.width > 0)
+          .map(({ client, rect }) => ({ client, y: Math.round(rect.y + rect.height / 2) })),
+        reserved: [...area.parentElement!.querySelectorAll(OVERLAYS)]
+          .map(inStage)
+          .filter((rect) => rect.width > 1),
+      };
+      setMeasures((before) => (JSON.stringify(before) === JSON.stringify(next) ? before : next));
+    };
+    measure();
+    const observer = new ResizeObserver(measure);
+    observer.observe(area);
+    // Observe the cards' neighbours too, because cards move when those grow.
+    const watch = (): void => {
+      for (const part of stage.querySelectorAll(`.side > *, ${PHONES}, ${OVERLAYS}`))
+        observer.observe(part);
+    };
+    watch();
+    // Elements and overlays are added and removed, and a card may switch to another client.
+    const changes = new MutationObserver(() => {
+      watch();
+      measure();
+    });
+    for (const parent of [
+      area,
+      area.parentElement!,
+      ...stage.querySelectorAll('.side, .phones, .phone-rows'),
+    ])
+      changes.observe(parent, { childList: true });
+    const owners = new MutationObserver(measure);
+    owners.observe(stage, { subtree: true, attributeFilter: ['data-client'] });
+    return () => {
+      observer.disconnect();
+      changes.disconnect();
+      owners.disconnect();
+    };
+  }, [map, beat]);
+  return measures;
+}

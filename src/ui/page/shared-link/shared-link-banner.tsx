@@ -1,0 +1,95 @@
+/**
+ * The banner above a shared run: its title, the permitted actions and, when embedded, a link to the full page.
+ * Also shown for any run that uses the upstream systems' defaults.
+ */
+import type { ComponentType } from 'react';
+import type { Language } from '../../../i18n/load.ts';
+import { isAsShipped } from '../../../store/run/main-service.ts';
+import { useApp, useShell } from '../../base/context.ts';
+import { preload, useLazy } from '../../base/lazy.ts';
+import { loadShare } from '../../../i18n/load-share.ts';
+import { compareModes } from '../../base/compare-modes.ts';
+import { PageTools } from '../navigation/page-tools.tsx';
+import { SharedRunIntro } from './shared-run-intro.tsx';
+import './shared-link-banner.css';
+
+/** URL of the same run and time on the full, non-embedded page. */
+const fullPageUrl = (): string => location.href.replace(/\?[^#]*/, '');
+
+/** Resolves to the banner component once its messages have loaded, so that its first render is complete. */
+export async function loadSharedLinkBanner(language: Language): Promise<ComponentType> {
+  await preload(loadShare, language);
+  return SharedLinkBanner;
+}
+
+function SharedLinkBanner() {
+  const { app, words, system } = useShell();
+  const text = useLazy(loadShare)?.lent;
+  const title = useApp((state) => state.title);
+  const locked = useApp((state) => state.lock === 'play');
+  const embedded = useApp((state) => state.embedded);
+  const comparing = useApp((state) => state.lanes.length > 0);
+  const shipped = useApp(({ run }) => isAsShipped(run));
+  const sent = useApp((state) => state.sent ?? null);
+  if (!text) return null;
+  const hasLine = title !== null || locked || embedded || shipped;
+  return (
+    <aside className="lent" aria-label={text.label} data-locked={locked ? '' : undefined}>
+      {hasLine && (
+        <div className="lent-line">
+          {embedded && <b className="lent-name">{words.app.name}</b>}
+          {title !== null && (
+            <strong title={title}>
+              <bdi>{title}</bdi>
+            </strong>
+          )}
+          {/* When embedded, skip the intro: the host page explains the run, and the bar's controls must be visible. */}
+          {sent && embedded && (
+            <button type="button" className="link" onClick={() => app.actions.playSent(true)}>
+              {text.play}
+            </button>
+          )}
+          {shipped && (
+            <button type="button" className="link" onClick={() => app.actions.openPanel('model')}>
+              {text.asShipped}
+            </button>
+          )}
+          {locked && (
+            <>
+              <span className="lent-watch">{text.watch}</span>
+              {/* An embedded frame has space for only one map and two links. */}
+              {!comparing && !embedded && (
+                <button
+                  type="button"
+                  className="link"
+                  onClick={() => compareModes(app, system?.record)}
+                >
+                  {text.compare}
+                </button>
+              )}
+              <button type="button" className="link" onClick={app.actions.unlock}>
+                {text.own}
+              </button>
+            </>
+          )}
+          {embedded && (
+            <a
+              href={fullPageUrl()}
+              target="_blank"
+              rel="noopener"
+              onClick={(event) => {
+                // The URL reflects only the last save, so save first.
+                app.save();
+                event.currentTarget.href = fullPageUrl();
+              }}
+            >
+              {text.whole}
+            </a>
+          )}
+          {embedded && <PageTools />}
+        </div>
+      )}
+      {sent && !embedded && <SharedRunIntro run={sent} says={text} />}
+    </aside>
+  );
+}

@@ -1,0 +1,36 @@
+/** Summarises a shared run in one sentence for a newcomer, with a button to play it. */
+import type { Run } from '../../../engine/index.ts';
+import { mainService } from '../../../store/run/groups.ts';
+import type { ShareMessages } from '../../../i18n/load-share.ts';
+import { ToolIcon } from '../../base/icons/icons.tsx';
+import { useActions, useApp, useMessages } from '../../base/context.ts';
+
+export function SharedRunIntro(props: { readonly run: Run; readonly says: ShareMessages['lent'] }) {
+  const { run, says: text } = props;
+  const words = useMessages();
+  const { playSent } = useActions();
+  const scenario = useApp((state) => state.scenario);
+  const interventions = [...scenario.timeline, ...run.interventions];
+  const payments = interventions.filter(
+    (intervention) => intervention.kind === 'invoke' && intervention.act.kind === 'change',
+  ).length;
+  const cut = interventions.some(({ kind }) => kind === 'cut');
+  const copies = mainService(scenario).hosts.length;
+  return (
+    <div className="lent-sent">
+      <p>{text.sent({ copies, payments, cut, services: Object.keys(scenario.services).length })}</p>
+      <button type="button" className="button lent-play" onClick={() => playSent(true)}>
+        <ToolIcon kind="play" />
+        {text.play}
+      </button>
+      <button
+        type="button"
+        className="tool"
+        aria-label={words.buttons.dismiss}
+        onClick={() => playSent(false)}
+      >
+        <ToolIcon kind="close" />
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,67 @@
+/** Lazy-loaded text for notices about interventions, links, files and other engine versions. */
+import { useCallback, useState } from 'react';
+import type { Notice } from '../../../store/state/state.ts';
+import { loadEditor } from '../../../i18n/load-editor.ts';
+import { loadCompareMessages } from '../../../i18n/load-compare.ts';
+import { loadProblems } from '../../../i18n/load-problems.ts';
+import { loadShare } from '../../../i18n/load-share.ts';
+import { personName } from '../../../i18n/names.ts';
+import { useFaultKit } from '../../panels/faults/use-fault-kit.ts';
+import { useApp, useMessages } from '../../base/context.ts';
+import { useLazy } from '../../base/lazy.ts';
+import type { Load } from '../../base/lazy.ts';
+
+/** Undefined while loading. Null if the text comes from elsewhere or failed to load. */
+type LazyText = string | null | undefined;
+
+export function useLazyNotice(notice: Notice | null): LazyText {
+  const interventionText = useInterventionNotice(notice);
+  const ofOpened = useOpened(notice);
+  // The share messages are already loaded, because the banner with the button they mention is on screen.
+  const lent = useLazy(notice?.key === 'locked' ? loadShare : null)?.lent;
+  const words = useMessages();
+  // In a comparison, name the busy systems and the phone. Those messages were loaded with the comparison.
+  const systems = notice?.key === 'busy' ? String(notice.parameters['systems']) : '';
+  const comparisonText = useLazy(systems ? loadCompareMessages : null);
+  if (notice && systems)
+    return comparisonText?.busy({
+      who: personName(words, String(notice.parameters['client'])),
+      systems: systems.split(' '),
+    });
+  return lent?.refused ?? (interventionText === null ? ofOpened : interventionText);
+}
+
+function useInterventionNotice(notice: Notice | null): LazyText {
+  const words = useMessages();
+  const scenario = useApp((state) => state.scenario);
+  const wanted = notice?.hand !== undefined;
+  const kit = useFaultKit(wanted);
+  if (!notice || !wanted || kit === 'missing') return null;
+  if (!kit) return undefined;
+  return kit.tools.faultNoticeText(kit.tools.faultTextContext(words, kit.says, scenario), notice);
+}
+
+const OPENED: ReadonlySet<Notice['key']> = new Set(['link', 'file', 'otherRevision', 'skipped']);
+
+/** Also loads the editor's messages, which have the names of a file's fields. */
+const loadOpened = (async (language) => {
+  const [{ openedText }, text, problems] = await Promise.all([
+    import('../../text/problem-text.ts'),
+    loadEditor(language),
+    loadProblems(language),
+  ]);
+  return { openedText, says: text, problems };
+}) satisfies Load<unknown>;
+
+/** Text of a notice about opening a link or a file. */
+function useOpened(notice: Notice | null): LazyText {
+  const words = useMessages();
+  const [missing, setMissing] = useState(false);
+  const wanted = notice !== null && OPENED.has(notice.key);
+  const onMissing = useCallback(() => setMissing(true), []);
+  const kit = useLazy(wanted ? loadOpened : null, onMissing);
+  if (!wanted) return null;
+  if (!kit) return missing ? null : undefined;
+  const { openedText, says: text, problems } = kit;
+  return openedText({ words, says: text, problems }, notice);
+}

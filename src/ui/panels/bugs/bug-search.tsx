@@ -1,0 +1,48 @@
+/** The "Show it to me" button and the progress of its search for a failing run. Unmounting stops the search. */
+import { useEffect } from 'react';
+import { useStore } from 'zustand';
+import { bugSearchOf } from '../../../store/jobs/bug-search.ts';
+import type { InjectedBugName } from '../../../store/run/bugs.ts';
+import type { BugMessages } from '../../../i18n/load-bugs.ts';
+import { evidenceText } from '../../text/bug-text.ts';
+import { useShell } from '../../base/context.ts';
+
+export function BugSearchControl(props: {
+  readonly says: BugMessages;
+  readonly mistake: InjectedBugName;
+}) {
+  const { says: text, mistake: bug } = props;
+  const { hunt: searchText, promises } = text;
+  const { app, words } = useShell();
+  const search = bugSearchOf(app);
+  const { mistake: sought, runs, broken, failed } = useStore(search.store);
+  useEffect(() => search.stop, [search]);
+  const promiseText = (promise: string): string => promises[promise as keyof typeof promises];
+  const begin = () => {
+    search.begin(bug, {
+      coming: (n, promise) => searchText.coming({ n, what: promiseText(promise) }),
+      now: ({ promise, breach: { evidence } }) =>
+        [
+          searchText.now({ what: promiseText(promise) }),
+          evidence && evidenceText(words, text, evidence),
+        ]
+          .filter(Boolean)
+          .join(' '),
+    });
+  };
+  const searching = sought === bug;
+  return (
+    <div className="mistake-show">
+      <button type="button" className="button quiet" onClick={searching ? search.stop : begin}>
+        {searching ? searchText.stop : searchText.show}
+      </button>
+      {searching && !broken && <p className="second">{searchText.tried({ n: runs })}</p>}
+      {!searching && failed === null && <p className="second">{searchText.means}</p>}
+      {/* Only the result is in the live region, so that screen readers do not announce every attempt. */}
+      <output className="second">
+        {searching && broken && searchText.broken({ n: runs })}
+        {!searching && failed && searchText.failed[failed]}
+      </output>
+    </div>
+  );
+}

@@ -1,0 +1,4 @@
+/** The lazy chunk with all history-checking UI. */
+export { HistoriesPanel } from './histories-panel.tsx';
+export { ConsistencyModelsPanel } from './consistency-models-panel.tsx';
+export { handleFileDrag } from './file-drag.ts';

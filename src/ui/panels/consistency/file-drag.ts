@@ -1,0 +1,18 @@
+/** Handles a file dragged over the page: shows the drop hint, and imports the file when dropped anywhere. */
+import type { App } from '../../../store/state/app.ts';
+import { openDroppedFile } from '../../../store/jobs/history-check.ts';
+
+const { dataset } = document.documentElement;
+
+export async function handleFileDrag(app: App, file: File | undefined): Promise<void> {
+  if (!file) {
+    dataset['dropping'] = '';
+    // A null `relatedTarget` means that the drag left the window or was cancelled.
+    addEventListener('dragleave', ({ relatedTarget }) => {
+      if (relatedTarget === null) delete dataset['dropping'];
+    });
+    return;
+  }
+  delete dataset['dropping'];
+  await openDroppedFile(app, file);
+}

@@ -1,0 +1,15 @@
+/** Intercepts files dragged onto the page, which the browser would otherwise navigate to. */
+import type { App } from '../../../store/state/app.ts';
+
+export function listenForFileDrops(app: App): void {
+  const take = (event: DragEvent): void => {
+    const { types, files } = event.dataTransfer ?? {};
+    if (!types?.includes('Files')) return;
+    event.preventDefault();
+    // Undefined during dragover; the file is available only on drop.
+    const file = files?.[0];
+    import('./all.ts').then((late) => late.handleFileDrag(app, file)).catch(app.actions.cannotOpen);
+  };
+  addEventListener('dragover', take);
+  addEventListener('drop', take);
+}

@@ -1,0 +1,20 @@
+/** The context shared by the history-check components: the checker client and the messages. */
+import { createContext, use } from 'react';
+import type { HistoryCheck } from '../../../store/jobs/history-check.ts';
+import type { JudgeMessages } from '../../../i18n/load-judge.ts';
+import type { RecordMessages } from '../../../i18n/load-records.ts';
+
+export interface HistoryCheckContextValue {
+  readonly judge: HistoryCheck;
+  readonly says: JudgeMessages;
+  /** Messages for file errors and for explaining why no valid order exists. */
+  readonly records: RecordMessages;
+}
+
+export const HistoryCheckContext = createContext<HistoryCheckContextValue | null>(null);
+
+export function useHistoryCheck(): HistoryCheckContextValue {
+  const context = use(HistoryCheckContext);
+  if (!context) throw new Error('no judge here');
+  return context;
+}

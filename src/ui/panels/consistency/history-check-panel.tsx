@@ -1,0 +1,35 @@
+/** A panel that provides the history-check context. Renders once its messages have loaded. */
+import { useMemo } from 'react';
+import type { ReactNode } from 'react';
+import { historyCheckOf } from '../../../store/jobs/history-check.ts';
+import { loadJudge } from '../../../i18n/load-judge.ts';
+import type { JudgeMessages } from '../../../i18n/load-judge.ts';
+import { loadRecords } from '../../../i18n/load-records.ts';
+import { Panel } from '../../base/panel/panel.tsx';
+import { useShell } from '../../base/context.ts';
+import { usePanelChunk } from '../../base/lazy.ts';
+import { HistoryCheckContext } from './history-check-context.ts';
+import './judge.css';
+
+export function HistoryCheckPanel({
+  title,
+  children,
+}: {
+  readonly title: (text: JudgeMessages) => string;
+  readonly children: ReactNode;
+}) {
+  const { app } = useShell();
+  const text = usePanelChunk(loadJudge);
+  const records = usePanelChunk(loadRecords);
+  const context = useMemo(
+    () => text && records && { judge: historyCheckOf(app), says: text, records },
+    [app, text, records],
+  );
+  return (
+    context && (
+      <HistoryCheckContext value={context}>
+        <Panel title={title(context.says)}>{children}</Panel>
+      </HistoryCheckContext>
+    )
+  );
+}

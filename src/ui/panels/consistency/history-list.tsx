@@ -1,0 +1,94 @@
+/** Lists a file's histories, grouped by result with failures first. Each row opens its proof. */
+import { useState } from 'react';
+import { useStore } from 'zustand';
+import type { HistoryFinding, JudgedHistory } from '../../../store/jobs/history-check.ts';
+import { recordProblemText } from '../../../i18n/history-io/problem-text.ts';
+import { ToolIcon } from '../../base/icons/icons.tsx';
+import { useHistoryCheck } from './history-check-context.ts';
+import { FindingMark } from './marks.tsx';
+import { useLostFocus } from './use-lost-focus.ts';
+
+const ORDER = ['violated', 'broken', 'unknown', 'ok'] as const satisfies readonly HistoryFinding[];
+/** Rows initially shown per group. */
+const ROWS = 20;
+
+export function HistoryList() {
+  const { judge, says: text } = useHistoryCheck();
+  const { counts, histories, progress } = useStore(judge.store);
+  const n = ORDER.reduce((sum, finding) => sum + counts[finding], 0);
+  if (n === 0) return null;
+  return (
+    <>
+      <p className="panel-lead" aria-live="polite">
+        {progress === null && text.headline(counts)}
+      </p>
+      {ORDER.map((finding) => {
+        const own = histories.filter((each) => each.finding === finding);
+        return own.length > 0 && <Group key={finding} finding={finding} histories={own} />;
+      })}
+    </>
+  );
+}
+
+function Group({
+  finding,
+  histories,
+}: {
+  readonly finding: HistoryFinding;
+  readonly histories: readonly JudgedHistory[];
+}) {
+  const { judge, says: text } = useHistoryCheck();
+  const n = useStore(judge.store, ({ counts }) => counts[finding]);
+  const last = useStore(judge.store, ({ left }) => left);
+  const at = histories.findIndex(({ place }) => place === last);
+  const [rows, setRows] = useState(Math.max(ROWS, at + 1));
+  const left = histories.length - rows;
+  return (
+    // The group of passing histories starts collapsed, unless the user just came back from one of them.
+    <details className="judge-group" open={finding !== 'ok' || at >= 0}>
+      <summary>
+        <FindingMark finding={finding} />
+        <b>{text.groups[finding]({ n })}</b>
+        <ToolIcon kind="down" />
+      </summary>
+      <ul className="plain-list">
+        {histories.slice(0, rows).map((history) => (
+          <li key={history.place}>
+            <Row history={history} />
+          </li>
+        ))}
+      </ul>
+      {left > 0 && (
+        <button type="button" className="link" onClick={() => setRows(rows + 5 * ROWS)}>
+          {text.showMore({ n: Math.min(left, 5 * ROWS), of: left })}
+        </button>
+      )}
+      {left <= 0 && n > histories.length && (
+        <p className="second">{text.firstOnly({ n: histories.length })}</p>
+      )}
+    </details>
+  );
+}
+
+function Row({ history }: { readonly history: JudgedHistory }) {
+  const { judge, says: text, records } = useHistoryCheck();
+  const { judged, place } = history;
+  const button = useLostFocus<HTMLButtonElement>(judge.store.getState().left === place);
+  return (
+    <button
+      ref={button}
+      type="button"
+      className="panel-row"
+      data-place={place}
+      onClick={() => judge.choose(place)}
+    >
+      <b>{judged.id}</b>
+      <small>
+        {judged.kind === 'history' &&
+          text.operations({ model: judged.judgement.model, n: judged.judgement.operations })}
+        {judged.kind === 'transactions' && text.transactions}
+        {judged.kind === 'broken' && recordProblemText(records, judged.problem)}
+      </small>
+    </button>
+  );
+}

@@ -1,0 +1,124 @@
+/** One checked history: its verdict, and the few operations that prove it. */
+import { useStore } from 'zustand';
+import type { JudgedHistory, JudgedRecord } from '../../../store/jobs/history-check.ts';
+import type { JudgeMessages } from '../../../i18n/load-judge.ts';
+import {
+  isEventualModelName,
+  isolationSentences,
+  levelsText,
+  placeText,
+} from '../../../i18n/history-io/judged-text.ts';
+import { noteSentences, recordProblemText } from '../../../i18n/history-io/problem-text.ts';
+import { RecordPicture } from '../../proof/record-picture.tsx';
+import { useHistoryCheck } from './history-check-context.ts';
+import type { HistoryCheckContextValue } from './history-check-context.ts';
+import { CheckingModels, ModelReportView } from './model-report.tsx';
+import { FindingMark } from './marks.tsx';
+import { ModelChoice } from './model-choice.tsx';
+import { OperationSentences, Reasons } from './proof.tsx';
+import { InvariantResults } from './invariants.tsx';
+import { useLostFocus } from './use-lost-focus.ts';
+
+export function HistoryDetail({ history }: { readonly history: JudgedHistory }) {
+  const context = useHistoryCheck();
+  const { says: text } = context;
+  const { finding, judged } = history;
+  const lead = useLostFocus<HTMLParagraphElement>();
+  const findings =
+    judged.kind === 'history'
+      ? [
+          ...(judged.isolation ? isolationSentences(context.records, judged.isolation) : []),
+          ...noteSentences(context.records, judged),
+        ]
+      : [];
+  return (
+    <section className="judge-history">
+      <div className="judge-verdict" data-finding={finding}>
+        <FindingMark finding={finding} />
+        <p className="panel-lead" ref={lead} tabIndex={-1} aria-live="polite">
+          {leadOf(text, history)}
+        </p>
+      </div>
+      <p className="second">{aboutText(context, judged)}</p>
+      {findings.length > 0 && (
+        <ul className="plain-list judge-anomalies">
+          {findings.map((sentence) => (
+            <li key={sentence}>{sentence}</li>
+          ))}
+        </ul>
+      )}
+      <ModelChoice history={history} />
+      {judged.kind !== 'broken' && judged.explanation && (
+        <>
+          <h3>{text.why}</h3>
+          <RecordPicture
+            records={context.records}
+            explanation={judged.explanation}
+            firstBad={judged.kind === 'history' ? judged.judgement.firstBad : null}
+          />
+          <details className="judge-deeds">
+            <summary>{text.inWords}</summary>
+            <OperationSentences operations={judged.explanation.operations} />
+          </details>
+          <Reasons explanation={judged.explanation} />
+        </>
+      )}
+      <ModelResults history={history} />
+    </section>
+  );
+}
+
+function leadOf(text: JudgeMessages, { finding, judged }: JudgedHistory): string {
+  const transactions = judged.kind === 'transactions' && finding !== 'broken';
+  if (transactions) return text.levels[finding];
+  const converges = judged.kind === 'history' && isEventualModelName(judged.judgement.model);
+  if (converges && (finding === 'ok' || finding === 'violated')) return text.convergence[finding];
+  const anomalies = judged.kind === 'history' ? (judged.isolation?.anomalies ?? []) : [];
+  const isLate = anomalies.length > 0 && anomalies.every(({ name }) => name.endsWith('-realtime'));
+  return isLate ? text.againstClock : text.verdicts[finding];
+}
+
+/** Describes the history and adds details to the verdict: first bad operation, undecided reason, assumptions. */
+function aboutText(
+  { says: text, records }: Pick<HistoryCheckContextValue, 'says' | 'records'>,
+  judged: JudgedRecord,
+): string {
+  const { id } = judged;
+  if (judged.kind === 'broken') return `${id}. ${recordProblemText(records, judged.problem)}`;
+  if (judged.kind === 'transactions') {
+    return text.about({ id, what: levelsText(records, judged.verdicts) });
+  }
+  const { assumed, badLine, judgement, why } = judged;
+  const { firstBad, model, operations } = judgement;
+  return [
+    text.about({ id, what: text.operations({ model, n: operations }) }),
+    ...(firstBad === null || isEventualModelName(model)
+      ? []
+      : [text.since({ at: placeText(records, firstBad, badLine) })]),
+    ...(why === null ? [] : [text.undecided[why]]),
+    ...(assumed === null ? [] : [records.judged.assumed({ value: JSON.stringify(assumed.value) })]),
+  ].join(' ');
+}
+
+/** The consistency models that the history satisfies or violates. These arrive shortly after the verdict. */
+function ModelResults({ history }: { readonly history: JudgedHistory }) {
+  const { judge, says: text } = useHistoryCheck();
+  const { promises, again } = useStore(judge.store);
+  if (history.judged.kind === 'broken') return null;
+  if (!promises) return again && <CheckingModels />;
+  const { ladder: report, rules } = promises;
+  // Transactional histories have isolation levels instead, which are shown above.
+  if (history.judged.kind === 'history' && history.judged.isolation)
+    return <InvariantResults rules={rules} run={null} />;
+  return (
+    <>
+      <h3>{text.ladder.title}</h3>
+      {report ? (
+        <ModelReportView ladder={report} run={null} />
+      ) : (
+        <p className="second">{text.ladder.otherObjects}</p>
+      )}
+      <InvariantResults rules={rules} run={null} />
+    </>
+  );
+}

@@ -1,0 +1,23 @@
+/** The displayed status of a consistency model. A model that nothing tested is `vacuous`, not `held`. */
+import type { ExplainedModelResult } from '../../../store/jobs/consistency-models.ts';
+import type { JudgeMessages } from '../../../i18n/load-judge.ts';
+
+export type ModelStatus = 'held' | 'broken' | 'vacuous' | 'unknown';
+
+export function modelStatusOf({ verdict, checked }: ExplainedModelResult): ModelStatus {
+  if (verdict === 'violated') return 'broken';
+  if (verdict === 'unknown') return 'unknown';
+  return checked === 0 ? 'vacuous' : 'held';
+}
+
+export function modelStatusText(
+  { ladder: text }: JudgeMessages,
+  result: ExplainedModelResult,
+): string {
+  const { standings } = text;
+  const standing = modelStatusOf(result);
+  if (standing === 'broken' || standing === 'vacuous') return standings[standing];
+  if (standing === 'unknown') return standings[result.why ?? 'other'];
+  // A state-based result is about replica convergence, not about the number of replies checked.
+  return result.basis === 'state' ? standings.agreed : standings.held({ n: result.checked });
+}

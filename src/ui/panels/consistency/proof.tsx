@@ -1,0 +1,31 @@
+/** Explains in sentences why no valid order exists, naming the operations A, B, C. */
+import type { Explanation } from '../../../store/jobs/history-check.ts';
+import { operationSentences, reasonSentences } from '../../../i18n/history-io/explanation-text.ts';
+import { useHistoryCheck } from './history-check-context.ts';
+
+/** Lists the operations, then why they conflict, and finally which results would have been valid. */
+export function ExplanationProof({ explanation }: { readonly explanation: Explanation }) {
+  return (
+    <>
+      <OperationSentences operations={explanation.operations} />
+      <Reasons explanation={explanation} />
+    </>
+  );
+}
+
+export function OperationSentences({ operations }: Pick<Explanation, 'operations'>) {
+  const { records } = useHistoryCheck();
+  return (
+    <ul className="plain-list judge-told">
+      {operationSentences(records, operations).map((sentence) => (
+        <li key={sentence}>{sentence}</li>
+      ))}
+    </ul>
+  );
+}
+
+/** Only the reasoning, for use next to a table or diagram that already shows the operations. */
+export function Reasons({ explanation }: { readonly explanation: Explanation }) {
+  const { records } = useHistoryCheck();
+  return reasonSentences(records, explanation).map((sentence) => <p key={sentence}>{sentence}</p>);
+}

@@ -1,0 +1,129 @@
+/** Default values for new timeline interventions, using the first applicable host, link or client. */
+import { needsLog, datatypeActions } from '../../../store/editor/services.ts';
+import type { Intervention, Scenario } from '../../../engine/index.ts';
+import { setPath } from '../../../store/editor/draft.ts';
+import { CHANGES, valueKindOfKey } from '../../../store/run/focus.ts';
+import { modePreset } from '../../../store/run/main-service.ts';
+
+export const EDITOR_INTERVENTION_KINDS = [
+  'cut',
+  'heal',
+  'storm',
+  'crash',
+  'restart',
+  'pause',
+  'resume',
+  'skew',
+  'block',
+  'unblock',
+  'hold',
+  'release',
+  'set',
+  'move',
+  'members',
+  'switch',
+  'invoke',
+  'message',
+  'answer',
+] as const satisfies readonly Intervention['kind'][];
+export type EditorInterventionKind = (typeof EDITOR_INTERVENTION_KINDS)[number];
+
+/** The links that are still cut at the end of the timeline. */
+function leftCut({ timeline }: Scenario): string[] {
+  const cut = new Set<string>();
+  for (const act of timeline.toSorted((a, b) => a.at - b.at)) {
+    if (act.kind === 'cut') for (const id of act.fibres) cut.add(id);
+    if (act.kind === 'heal') for (const id of act.fibres) cut.delete(id);
+  }
+  return [...cut];
+}
+
+/** Suggests the next timeline entry: a heal if links are cut, else a cut, or a crash if there are no links. */
+export function suggestIntervention(draft: Scenario, at: number): Intervention | null {
+  if (draft.fibres.length === 0) return defaultIntervention(draft, 'crash', at);
+  return defaultIntervention(draft, leftCut(draft).length > 0 ? 'heal' : 'cut', at);
+}
+
+/** A default intervention of `kind`, or null if the draft lacks the hosts, links or clients that it needs. */
+export function defaultIntervention(
+  draft: Scenario,
+  kind: EditorInterventionKind,
+  at: number,
+): Intervention | null {
+  const fibre = draft.fibres[0]?.id;
+  const host = draft.hosts[0]?.id;
+  const other = draft.hosts[1]?.id;
+  switch (kind) {
+    case 'cut': {
+      // Prefer the first named cut, because a single link often partitions nothing.
+      const fibres = draft.cuts[0]?.fibres ?? [fibre ?? ''];
+      return fibre === undefined ? null : { kind, at, fibres: [...fibres] };
+    }
+    case 'heal': {
+      const cut = leftCut(draft);
+      return fibre === undefined ? null : { kind, at, fibres: cut.length > 0 ? cut : [fibre] };
+    }
+    case 'storm':
+      return fibre === undefined ? null : { kind, at, fibres: [fibre], duration: 2_000_000 };
+    case 'crash':
+    case 'restart':
+    case 'pause':
+    case 'resume':
+      return host === undefined ? null : { kind, at, host };
+    case 'skew':
+      return host === undefined ? null : { kind, at, host, offset: 500_000 };
+    case 'block':
+    case 'unblock':
+    case 'hold':
+    case 'release':
+      if (host === undefined || other === undefined) return null;
+      return { kind, at, pairs: [[host, other]] };
+    case 'set':
+      if (fibre === undefined) return null;
+      return { kind, at, path: setPath({ what: 'loss', id: fibre }), value: 0.05 };
+    case 'members': {
+      const [service] = Object.entries(draft.services);
+      return service ? { kind, at, service: service[0], hosts: [...service[1].hosts] } : null;
+    }
+    case 'switch': {
+      const service = Object.entries(draft.services).find(([, one]) => !needsLog(one));
+      if (!service) return null;
+      const [id, { mode }] = service;
+      return { kind, at, service: id, mode: modePreset(mode).numbers === 'fixed' ? 'cp' : 'ap' };
+    }
+    case 'move':
+    case 'invoke':
+    case 'message':
+    case 'answer':
+      return defaultClientIntervention(draft, kind, at);
+  }
+}
+
+function defaultClientIntervention(
+  draft: Scenario,
+  kind: 'move' | 'invoke' | 'message' | 'answer',
+  at: number,
+): Intervention | null {
+  const phone = draft.clients.find(({ key }) => key !== undefined) ?? draft.clients[0];
+  const service = phone && draft.services[phone.service];
+  if (!phone || !service) return null;
+  if (kind === 'move') {
+    const host = service.hosts.find((each) => each !== phone.host) ?? service.hosts[0];
+    return host === undefined ? null : { kind, at, client: phone.id, host };
+  }
+  if (kind === 'answer') return { kind, at, client: phone.id };
+  if (kind === 'message') {
+    // Target the reply to the client's first request, whenever that is sent.
+    const answer = { class: 'answer' as const, serves: { client: phone.id, operation: 0 } };
+    return { kind, at, deed: 'drop', message: answer };
+  }
+  const key = phone.key ?? Object.keys(service.initial)[0];
+  if (key === undefined) return null;
+  // For data types with their own operations, default to a read.
+  const change =
+    datatypeActions(service, key).length === 0 && CHANGES[valueKindOfKey(service, key)];
+  const act = change
+    ? { kind: 'change' as const, key, change: { kind: change, amount: 100 } }
+    : { kind: 'check' as const, key };
+  return { kind, at, client: phone.id, act };
+}

@@ -1,0 +1,237 @@
+/** The editor's topology sections: sites, links and hosts. */
+import { useMemo, useState } from 'react';
+import type { Fibre, LatencySpec, Scenario } from '../../../engine/index.ts';
+import { freshId, withValue, removeEntity } from '../../../store/editor/edits.ts';
+import { knownPlaces, typicalOf, defaultLink } from '../../../store/editor/draft.ts';
+import { shortTime, span } from '../../../i18n/format.ts';
+import type { EditorMessages } from '../../../i18n/load-editor.ts';
+import { fibreName, placeName } from '../../../i18n/names.ts';
+import { useMessages } from '../../base/context.ts';
+import { useEditor } from './context.ts';
+import { ChoiceField, NameField, NumberField, EditorTextField } from './fields.tsx';
+import type { Option } from './fields.tsx';
+import { AddButton, Item, Section } from './folds.tsx';
+import { LatencyField, OptionalLatency } from './latency-field.tsx';
+import { SiteMap } from './site-map.tsx';
+
+export function usePlaceOptions(): Option[] {
+  const words = useMessages();
+  const { draft } = useEditor();
+  return draft.sites.map(({ id }) => ({ value: id, label: placeName(words, id) }));
+}
+
+/** Returns a function that appends an item to a list, expands it and focuses it. */
+export function useAppend(): <
+  L extends 'sites' | 'fibres' | 'hosts' | 'clients' | 'cuts' | 'timeline',
+>(
+  list: L,
+  item: Scenario[L][number],
+  also?: (draft: Scenario) => Scenario,
+) => void {
+  const { editor, draft } = useEditor();
+  return (list, item, also = (next) => next) => {
+    const at = draft[list].length;
+    editor.edit(null, (now) => also(withValue(now, [list, at], item)));
+    editor.showNew(`${list}.${at}`);
+  };
+}
+
+const OWN = '';
+
+export function Sites() {
+  const words = useMessages();
+  const { draft, says: text } = useEditor();
+  const append = useAppend();
+  const [chosen, setChosen] = useState(OWN);
+  const here = new Set(draft.sites.map(({ id }) => id));
+  const known = useMemo(() => knownPlaces(), []).filter(({ id }) => !here.has(id));
+  const add = () => {
+    const site = known.find(({ id }) => id === chosen) ?? {
+      id: freshId(draft.sites, 'place'),
+      ...middleOf(draft.sites),
+    };
+    append('sites', site);
+    setChosen(OWN);
+  };
+  return (
+    <Section name="sites" count={draft.sites.length}>
+      <SiteMap />
+      {draft.sites.map(({ id, lon, lat }, i) => (
+        <Item
+          key={i}
+          path={`sites.${i}`}
+          title={placeName(words, id)}
+          detail={`${lat ?? '?'}, ${lon ?? '?'}`}
+          without={(now) => removeEntity(now, 'site', id)}
+        >
+          <NameField thing={{ what: 'site', id }} />
+          <NumberField path={`sites.${i}.lon`} label={text.fields.lon} unit="none" />
+          <NumberField path={`sites.${i}.lat`} label={text.fields.lat} unit="none" />
+          <EditorTextField path={`sites.${i}.region`} label={text.fields.region} optional />
+        </Item>
+      ))}
+      <div className="edit-add">
+        <label className="field edit-field">
+          {text.add.which}
+          <select value={chosen} onChange={({ target }) => setChosen(target.value)}>
+            <option value={OWN}>{text.add.own}</option>
+            {known.map(({ id }) => (
+              <option key={id} value={id}>
+                {placeName(words, id)}
+              </option>
+            ))}
+          </select>
+        </label>
+        <AddButton label={text.add.site} onAdd={add} />
+      </div>
+    </Section>
+  );
+}
+
+function middleOf(sites: Scenario['sites']): { lon: number; lat: number } {
+  const middle = (of: readonly number[]): number => {
+    const sound = of.filter((each) => Number.isFinite(each));
+    const sum = sound.reduce((all, each) => all + each, 0);
+    return Math.round((sum / Math.max(1, sound.length)) * 10_000) / 10_000;
+  };
+  return { lon: middle(sites.map(({ lon }) => lon)), lat: middle(sites.map(({ lat }) => lat)) };
+}
+
+/** "15–17 ms" for a bounded latency, otherwise its median. Empty if the latency is invalid. */
+function latencyText(text: EditorMessages, latency: LatencySpec): string {
+  const { least, median } = typicalOf(latency);
+  if (!Number.isFinite(median)) return '';
+  if (latency.kind === 'constant') return span(least, least);
+  if (latency.kind === 'uniform') return span(latency.min, latency.max);
+  return text.about({ time: shortTime(median) });
+}
+
+/** Two sites that have no link yet, preferring the newest site, which the user most likely wants to connect. */
+function unjoined({ sites, fibres }: Scenario): readonly [string, string] | null {
+  for (const [i, b] of [...sites.entries()].toReversed()) {
+    for (const a of sites.slice(0, i)) {
+      const joins = (fibre: Fibre) => [fibre.a, fibre.b].every((end) => [a.id, b.id].includes(end));
+      if (!fibres.some(joins)) return [a.id, b.id];
+    }
+  }
+  const [a, b] = sites;
+  return a && b ? [a.id, b.id] : null;
+}
+
+export function Fibres() {
+  const words = useMessages();
+  const { draft, says: text } = useEditor();
+  const append = useAppend();
+  const places = usePlaceOptions();
+  const ends = unjoined(draft);
+  const add = () => {
+    if (!ends) return;
+    append('fibres', defaultLink(draft, ...ends));
+  };
+  return (
+    <Section name="fibres" count={draft.fibres.length} paths={['fibres', 'paths']}>
+      {draft.fibres.length === 0 && <p>{text.empty}</p>}
+      {draft.fibres.map((fibre, i) => {
+        const path = `fibres.${i}`;
+        const between = text.between({
+          a: placeName(words, fibre.a),
+          b: placeName(words, fibre.b),
+        });
+        return (
+          <Item
+            key={i}
+            path={path}
+            title={fibreName(words, fibre.id)}
+            detail={`${between}, ${latencyText(text, fibre.latency)}`}
+            without={(now) => removeEntity(now, 'fibre', fibre.id)}
+          >
+            <NameField thing={{ what: 'fibre', id: fibre.id }} />
+            <div className="edit-row">
+              <ChoiceField path={`${path}.a`} label={text.fields.a} options={places} />
+              <ChoiceField path={`${path}.b`} label={text.fields.b} options={places} />
+            </div>
+            <LatencyField path={`${path}.latency`} label={text.fields.latency} />
+            <NumberField path={`${path}.loss`} label={text.fields.loss} unit="percent" optional />
+            <NumberField
+              path={`${path}.capacity`}
+              label={text.fields.capacity}
+              unit="kB"
+              optional
+            />
+            <OptionalLatency
+              path={`${path}.reverse`}
+              asks={text.reverse}
+              label={text.fields.reverse}
+              usual={fibre.latency}
+            />
+            {fibre.classes && <p className="second">{text.kept}</p>}
+          </Item>
+        );
+      })}
+      <AddButton label={text.add.fibre} disabled={!ends} onAdd={add} />
+      {(draft.paths ?? draft.remoteExtra) !== undefined && <p className="second">{text.kept}</p>}
+    </Section>
+  );
+}
+
+export function Hosts() {
+  const words = useMessages();
+  const { draft, says: text } = useEditor();
+  const append = useAppend();
+  const places = usePlaceOptions();
+  const free = draft.sites.findLast(({ id }) => !draft.hosts.some(({ site }) => site === id));
+  const at = (free ?? draft.sites[0])?.id;
+  const add = () => {
+    if (at === undefined) return;
+    const taken = draft.hosts.some(({ id }) => id === at);
+    const id = taken ? freshId(draft.hosts, 'machine') : at;
+    // Also add the host to the first service, since an unused host does nothing.
+    append('hosts', { id, site: at }, (next) => {
+      const [service] = Object.keys(next.services);
+      if (service === undefined) return next;
+      return withValue(
+        next,
+        ['services', service, 'hosts', next.services[service]!.hosts.length],
+        id,
+      );
+    });
+  };
+  return (
+    <Section name="hosts" count={draft.hosts.length}>
+      {draft.hosts.length === 0 && <p>{text.empty}</p>}
+      {draft.hosts.map((host, i) => (
+        <Item
+          key={i}
+          path={`hosts.${i}`}
+          title={placeName(words, host.id)}
+          detail={text.atPlace({ place: placeName(words, host.site) })}
+          without={(now) => removeEntity(now, 'host', host.id)}
+        >
+          <NameField thing={{ what: 'host', id: host.id }} />
+          <ChoiceField path={`hosts.${i}.site`} label={text.fields.site} options={places} />
+          <NumberField
+            path={`hosts.${i}.serviceMicros`}
+            label={text.fields.serviceMicros}
+            unit="ms"
+            optional
+          />
+          <NumberField path={`hosts.${i}.queue`} label={text.fields.queue} unit="none" optional />
+          <NumberField
+            path={`hosts.${i}.clockOffset`}
+            label={text.fields.clockOffset}
+            unit="ms"
+            optional
+          />
+          <p className="second">{text.clockMeans}</p>
+          <OptionalLatency
+            path={`hosts.${i}.disk`}
+            asks={text.disk}
+            label={text.fields.disk}
+            usual={{ kind: 'uniform', min: 1000, max: 5000 }}
+          />
+        </Item>
+      ))}
+      <AddButton label={text.add.host} disabled={at === undefined} onAdd={add} />
+    </Section>
+  );
+}

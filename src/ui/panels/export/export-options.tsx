@@ -1,0 +1,135 @@
+/** The export options besides the link: map image, metrics, run file and history. */
+import { useState } from 'react';
+import type { ReactNode } from 'react';
+import { runFileText } from '../../../store/persistence/documents.ts';
+import { exactSeconds } from '../../../i18n/format.ts';
+import { loadEnabledBugsText } from '../../text/bug-text.ts';
+import { loadMeters } from '../../../i18n/load-meters.ts';
+import type { ShareMessages } from '../../../i18n/load-share.ts';
+import { saveFile } from '../../base/save-file.ts';
+import { useActions, useApp, useShell } from '../../base/context.ts';
+import { csvOf, mergeTables } from './csv.ts';
+import type { Table } from './csv.ts';
+import { bySecond, totals } from './metrics.ts';
+import type { MetricsExportSource } from './metrics.ts';
+import { headingOf, pngPicture, svgPicture } from './picture.ts';
+
+interface ExportOptionsProps {
+  readonly says: ShareMessages;
+  /** True to start expanded, when the panel offers nothing else. */
+  readonly open: boolean;
+}
+
+/** `save` builds one file, or one per system, and downloads them. `failed` is true if the last attempt failed. */
+function useSaving() {
+  const { app } = useShell();
+  const [failed, setFailed] = useState(false);
+  const save = (ending: string, make: () => Promise<Blob | readonly Blob[]>) => () => {
+    setFailed(false);
+    const { scenario, slice } = app.store.getState();
+    const end = `at-${exactSeconds(slice.time)}s.${ending}`;
+    make()
+      .then((content) => {
+        if (content instanceof Blob) saveFile(`${scenario.name}-${end}`, content);
+        else content.forEach((one, i) => saveFile(`${scenario.name}-system-${i + 1}-${end}`, one));
+      })
+      .catch(() => setFailed(true));
+  };
+  return { save, failed };
+}
+
+export function ExportOptions({ says: text, open }: ExportOptionsProps) {
+  const { keep } = text;
+  const { app, words, language } = useShell();
+  const actions = useActions();
+  const at = useApp((state) => state.slice.time);
+  const { save, failed } = useSaving();
+  // The states of all systems on screen.
+  const states = () => [app, ...app.lanes()].map(({ store }) => store.getState());
+  const svg = async () => {
+    const systems = states().map(async (state) => {
+      const broken = await loadEnabledBugsText(state.scenario, language);
+      return { state, broken };
+    });
+    return svgPicture(words, await Promise.all(systems));
+  };
+  /** Builds a CSV. `heading` names the column that identifies the system when there are several. */
+  const table = async (
+    heading: string,
+    tableOf: (source: MetricsExportSource) => Table,
+  ): Promise<Blob> => {
+    const meters = await loadMeters(language);
+    const tables = states().map((state, i) => ({
+      of: headingOf(words, state, i),
+      table: tableOf({ words, meters, state }),
+    }));
+    return new Blob([csvOf(mergeTables(heading, tables))], { type: 'text/csv;charset=utf-8' });
+  };
+  // A run file holds one run, so write one file per system.
+  const run = async (): Promise<Blob | readonly Blob[]> => {
+    const files = states().map(
+      (state) => new Blob([runFileText(state.run, state.playhead)], { type: 'application/json' }),
+    );
+    return files.length === 1 ? files[0]! : files;
+  };
+  return (
+    <details className="panel-row share-fold" open={open}>
+      <summary>
+        <b>{keep.title}</b>
+      </summary>
+      {failed && <p role="alert">{keep.failed}</p>}
+      <ExportGroup title={keep.picture} means={keep.pictureMeans}>
+        <ExportButton onPress={save('png', async () => pngPicture(await svg()))}>
+          {keep.png}
+        </ExportButton>
+        <ExportButton
+          onPress={save('svg', async () => new Blob([await svg()], { type: 'image/svg+xml' }))}
+        >
+          {keep.svg}
+        </ExportButton>
+      </ExportGroup>
+      <ExportGroup title={keep.numbers} means={keep.numbersMean({ at })}>
+        <ExportButton onPress={save('csv', () => table('system', totals))}>
+          {keep.totals}
+        </ExportButton>
+        <ExportButton
+          onPress={save('by-second.csv', () =>
+            table(keep.system, (source) => bySecond(source, text)),
+          )}
+        >
+          {keep.bySecond}
+        </ExportButton>
+      </ExportGroup>
+      <ExportGroup title={keep.run} means={keep.runMeans}>
+        <ExportButton onPress={save('json', run)}>{keep.file}</ExportButton>
+      </ExportGroup>
+      <ExportGroup title={keep.history} means={keep.historyMeans}>
+        <ExportButton onPress={() => actions.openPanel('histories')}>
+          {keep.openHistory}
+        </ExportButton>
+      </ExportGroup>
+    </details>
+  );
+}
+
+function ExportGroup(props: {
+  readonly title: string;
+  readonly means: string;
+  readonly children: ReactNode;
+}) {
+  return (
+    <section>
+      <h3>{props.title}</h3>
+      <small>{props.means}</small>
+      <div className="panel-buttons">{props.children}</div>
+    </section>
+  );
+}
+
+function ExportButton(props: { readonly onPress: () => void; readonly children: string }) {
+  return (
+    <button type="button" className="button quiet" onClick={props.onPress}>
+      {props.children}
+    </button>
+  );
+}

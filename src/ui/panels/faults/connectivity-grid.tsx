@@ -1,0 +1,145 @@
+/**
+ * The connectivity grid: rows are senders, columns are receivers, and each cell toggles one direction. Arrow keys
+ * move between cells.
+ */
+import { useRef, useState } from 'react';
+import type { ComponentProps, KeyboardEvent } from 'react';
+import { shortPlaceName } from '../../../i18n/names.ts';
+import { linkStateBetween } from './connectivity.ts';
+import { LinkStateIcon } from './link-state-icon.tsx';
+import type { PairFaultKind } from './pair-section.tsx';
+import type { FaultTextContext } from '../../text/fault-text-context.ts';
+import type { FaultPanelContext } from './use-fault-panel-context.ts';
+import { allFrom, allTo, isPair } from '../../text/host-pairs.ts';
+import type { DirectedHostPair } from '../../text/host-pairs.ts';
+
+type GridPosition = readonly [row: number, column: number];
+
+const STEPS: Readonly<Record<string, GridPosition>> = {
+  ArrowLeft: [0, -1],
+  ArrowRight: [0, 1],
+  ArrowUp: [-1, 0],
+  ArrowDown: [1, 0],
+};
+
+/** The cell that an arrow key moves to, or null. Row 0 and column 0 are headers that toggle a whole column or row. */
+function stepped(key: string, [row, column]: GridPosition, size: number): GridPosition | null {
+  const step = STEPS[key];
+  if (!step) return null;
+  let next: GridPosition = [row + step[0], column + step[1]];
+  // Skip the corner and the diagonal, which have no buttons.
+  if (next[0] === next[1]) next = [next[0] + step[0], next[1] + step[1]];
+  return next.every((at) => at >= 0 && at <= size) ? next : null;
+}
+
+const shortName = ({ words, scenario, nameOf }: FaultTextContext, id: string): string => {
+  const site = scenario.hosts.find((host) => host.id === id)?.site ?? id;
+  return nameOf(site) === nameOf(id) ? shortPlaceName(words, site) : nameOf(id);
+};
+
+/** The intervention that blocks (or holds) all these pairs, or reopens them if they all are already. */
+function togglePairs(
+  pairs: readonly DirectedHostPair[],
+  on: readonly DirectedHostPair[],
+  press: PairFaultKind,
+) {
+  const all = pairs.every(([a, b]) => on.some(isPair(a, b)));
+  const kind = all ? (press === 'block' ? 'unblock' : 'release') : press;
+  return { kind, pairs: pairs.map(([a, b]): [string, string] => [a, b]) } as const;
+}
+
+export function ConnectivityGrid(props: {
+  readonly breaking: FaultPanelContext;
+  readonly press: PairFaultKind;
+}) {
+  const { tongue: context, hosts, slice, act: intervene } = props.breaking;
+  const { says: text } = context;
+  const grid = useRef<HTMLTableElement>(null);
+  const [at, setAt] = useState<GridPosition>([1, 2]);
+  const ids = hosts.map(({ host }) => host);
+  const on = props.press === 'block' ? slice.faults.blocked : slice.faults.held;
+  const onKeyDown = (event: KeyboardEvent) => {
+    const next = stepped(event.key, at, ids.length);
+    if (!next) return;
+    event.preventDefault();
+    grid.current?.querySelector<HTMLElement>(`[data-cell='${next.join(' ')}']`)?.focus();
+  };
+  const buttonProps = (row: number, column: number, pairs: readonly DirectedHostPair[]) => ({
+    type: 'button' as const,
+    'data-cell': `${row} ${column}`,
+    tabIndex: at[0] === row && at[1] === column ? 0 : -1,
+    'aria-pressed': pairs.every(([a, b]) => on.some(isPair(a, b))),
+    onFocus: () => setAt([row, column]),
+    onKeyDown,
+    onClick: () => intervene(togglePairs(pairs, on, props.press)),
+  });
+  return (
+    <div className="table-place">
+      <table ref={grid} className="hearing-grid">
+        <caption className="sr-only">{text.pair.grid}</caption>
+        <thead>
+          <tr>
+            <td className="hearing-corner">{text.pair.corner}</td>
+            {ids.map((to, i) => (
+              <th key={to} scope="col">
+                <button
+                  aria-label={text.pair.heard({ place: shortName(context, to) })}
+                  {...buttonProps(0, i + 1, allTo(to, ids))}
+                >
+                  {shortName(context, to)}
+                </button>
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {ids.map((from, r) => (
+            <tr key={from}>
+              <th scope="row">
+                <button
+                  aria-label={text.pair.says({ place: shortName(context, from) })}
+                  {...buttonProps(r + 1, 0, allFrom(from, ids))}
+                >
+                  {shortName(context, from)}
+                </button>
+              </th>
+              {ids.map((to, c) => (
+                <Cell
+                  key={to}
+                  breaking={props.breaking}
+                  pair={[from, to]}
+                  button={buttonProps(r + 1, c + 1, [[from, to]])}
+                />
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}
+
+function Cell({
+  breaking: { tongue: context, slice, hosts },
+  pair: [from, to],
+  button,
+}: {
+  readonly breaking: FaultPanelContext;
+  readonly pair: DirectedHostPair;
+  readonly button: ComponentProps<'button'>;
+}) {
+  const { says: text, nameOf } = context;
+  if (from === to) return <td aria-hidden="true" className="hearing-self" />;
+  const shown = linkStateBetween(slice, hosts, from, to);
+  return (
+    <td>
+      <button
+        {...button}
+        data-shown={shown}
+        aria-label={text.pair.cell({ from: nameOf(from), to: nameOf(to), shown })}
+      >
+        <LinkStateIcon shown={shown} />
+      </button>
+    </td>
+  );
+}

@@ -1,0 +1,19 @@
+/** Notice text for an intervention, including the case where its target message does not exist in this run. */
+import type { Notice } from '../../../store/state/state.ts';
+import { interventionNoticeText as noticeOfDeed } from '../../text/intervention-text.ts';
+import { messageText } from '../../text/message-intervention-text.ts';
+import type { FaultTextContext } from '../../text/fault-text-context.ts';
+
+/** Notice for an intervention whose target message does not exist, as can happen after a mode change. */
+export const noSuchMessageNotice = (intervention: NonNullable<Notice['hand']>): Notice => ({
+  key: 'handNothing',
+  parameters: { inVain: 1 },
+  hand: intervention,
+});
+
+export function faultNoticeText(context: FaultTextContext, notice: Notice): string | null {
+  const { hand: intervention, parameters } = notice;
+  return intervention?.kind === 'message' && parameters['inVain'] === 1
+    ? context.says.message.inVain({ what: messageText(context, intervention.message) })
+    : noticeOfDeed(context, notice);
+}

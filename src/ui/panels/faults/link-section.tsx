@@ -1,0 +1,183 @@
+/** The faults panel's link section: controls for one link, and a table of all links. */
+import { oneWayCutBlock } from '../../../store/run/groups.ts';
+import { LIMITS } from '../../../store/editor/limits.ts';
+import { crossingNow, losingNow, setIntervention } from '../../../store/run/fault-settings.ts';
+import { duration } from '../../../i18n/format.ts';
+import { amount, share } from '../../../i18n/faults/amounts.ts';
+import { cutName, fibreName, placeName } from '../../../i18n/names.ts';
+import { useActions, useScreen, useShell } from '../../base/context.ts';
+import { RadioTiles } from './radio-tiles.tsx';
+import { FaultButton } from './replica-section.tsx';
+import { Presets } from './presets.tsx';
+import { capital } from '../../text/fault-text-context.ts';
+import type { FaultPanelContext } from './use-fault-panel-context.ts';
+
+const MILLI = 1000;
+/** Loss rates: none, a decent link's worst case, a bad link, and two barely usable links. */
+const LOSSES = [0, 0.01, 0.05, 0.2, 0.5] as const;
+const DELAYS = [0, 20 * MILLI, 100 * MILLI, 500 * MILLI] as const;
+const WHOLE = 100;
+
+export function LinkFaultsSection({ breaking }: { readonly breaking: FaultPanelContext }) {
+  const { tongue: context, slice, act: intervene } = breaking;
+  const { says: text, words, scenario } = context;
+  const { screen } = useShell();
+  const actions = useActions();
+  const aim = useScreen((state) => state.aim);
+  const fibre = scenario.fibres.find(({ id }) => id === aim.fibre) ?? scenario.fibres[0];
+  if (!fibre) return null;
+  const usual = fibre.loss ?? 0;
+  const { loss, extra } = slice.faults.fibres[fibre.id] ?? { loss: usual, extra: 0 };
+  const isCut = slice.cuts[fibre.id] !== undefined;
+  return (
+    <>
+      <RadioTiles
+        legend={text.cable.which}
+        options={scenario.fibres.map(({ id }) => ({
+          value: id,
+          label: capital(fibreName(words, id)),
+        }))}
+        chosen={fibre.id}
+        onChoose={(chosen) => screen.setState({ aim: { ...aim, fibre: chosen } })}
+      />
+      <div className="break-row">
+        <FaultButton label={text.cable.cut} idle={isCut} onDo={() => actions.cut([fibre.id])} />
+        <FaultButton
+          label={text.cable.repair}
+          idle={!isCut}
+          onDo={() => actions.heal([fibre.id])}
+        />
+      </div>
+      <p className="second">{text.cable.cutMeans}</p>
+      {scenario.cuts.length > 0 && (
+        <fieldset className="break-deeds">
+          <legend>{text.cable.named}</legend>
+          <div className="break-row">
+            {scenario.cuts.map((cut) => (
+              <FaultButton
+                key={cut.id}
+                label={capital(cutName(words, cut.id))}
+                idle={!cut.oneWay && cut.fibres.every((each) => slice.cuts[each] !== undefined)}
+                onDo={() =>
+                  cut.oneWay
+                    ? actions.hand(oneWayCutBlock(scenario, cut))
+                    : actions.cut(cut.fibres, cut.where)
+                }
+              />
+            ))}
+          </div>
+        </fieldset>
+      )}
+      <Presets
+        key={`loss ${fibre.id}`}
+        legend={text.cable.loss}
+        means={scenario.transport === 'datagram' ? text.cable.goneMeans : text.cable.lossMeans}
+        presets={[...new Set([usual, ...LOSSES])]
+          .filter((of) => of >= usual)
+          .map((of) => ({
+            value: of,
+            label: of === usual ? text.cable.lossUsual : share(of),
+          }))}
+        now={loss}
+        by={text.cable.lossBy}
+        set={text.set}
+        scale={1 / WHOLE}
+        min={0}
+        max={WHOLE}
+        onSet={(of) => intervene(setIntervention('loss', fibre.id, of))}
+      />
+      <Presets
+        key={`extra ${fibre.id}`}
+        legend={text.cable.extra}
+        means=""
+        presets={DELAYS.map((by) => ({
+          value: by,
+          label: by === 0 ? text.cable.extraUsual : `+${amount(by)}`,
+        }))}
+        now={extra}
+        by={text.cable.extraBy}
+        set={text.set}
+        scale={MILLI}
+        min={0}
+        max={LIMITS.latency / MILLI}
+        onSet={(by) => intervene(setIntervention('extra', fibre.id, by))}
+      />
+      <LinkTable breaking={breaking} />
+    </>
+  );
+}
+
+function LinkTable({ breaking }: { readonly breaking: FaultPanelContext }) {
+  const { tongue: context, slice } = breaking;
+  const { says: text, words, scenario } = context;
+  const { screen } = useShell();
+  const actions = useActions();
+  const aim = useScreen((state) => state.aim);
+  return (
+    <div className="table-place">
+      <table className="cable-table">
+        <caption>{text.cable.table}</caption>
+        <thead>
+          <tr>
+            <th scope="col">{text.cable.name}</th>
+            <th scope="col">{text.cable.state}</th>
+            <th scope="col" className="right">
+              {text.cable.delay}
+            </th>
+            <th scope="col" className="right">
+              {text.cable.lossShort}
+            </th>
+            <th scope="col">
+              <span className="sr-only">{text.cable.deed}</span>
+            </th>
+          </tr>
+        </thead>
+        <tbody>
+          {scenario.fibres.map((each) => {
+            const { id, a, b } = each;
+            const isCut = slice.cuts[id] !== undefined;
+            const fault = slice.faults.fibres[id];
+            const stormy = fault != null && fault.stormUntil !== null;
+            return (
+              <tr key={id}>
+                <th scope="row">
+                  <button
+                    type="button"
+                    className="link"
+                    aria-label={text.cable.choose({ cable: fibreName(words, id) })}
+                    onClick={() => screen.setState({ aim: { ...aim, fibre: id } })}
+                  >
+                    {capital(fibreName(words, id))}
+                  </button>
+                  <small>
+                    {placeName(words, a)}–{placeName(words, b)}
+                  </small>
+                </th>
+                <td>
+                  {isCut ? <b>{text.cable.isCut}</b> : text.cable.whole}
+                  {stormy && <small>{text.cable.inStorm}</small>}
+                </td>
+                <td className="right">{duration(crossingNow(each, fault))}</td>
+                <td className="right">{share(losingNow(each, fault))}</td>
+                <td className="right">
+                  <button
+                    type="button"
+                    className="toggle"
+                    aria-label={
+                      isCut
+                        ? words.map.repairCable({ cable: context.cableOf(id) })
+                        : words.map.cutCable({ cable: context.cableOf(id) })
+                    }
+                    onClick={() => (isCut ? actions.heal([id]) : actions.cut([id]))}
+                  >
+                    {isCut ? text.cable.repair : text.cable.cut}
+                  </button>
+                </td>
+              </tr>
+            );
+          })}
+        </tbody>
+      </table>
+    </div>
+  );
+}

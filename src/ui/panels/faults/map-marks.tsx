@@ -1,0 +1,275 @@
+/** Draws faults on the map: degraded links, blocked or held directions, and tags with the amounts. */
+import { oneWayCutBlock } from '../../../store/run/groups.ts';
+import type { RunSummary } from '../../../store/state/state.ts';
+import type { CableCurve } from '../../../render/cable-curve.ts';
+import { pathOf } from '../../../render/geometry.ts';
+import type { Rect } from '../../../render/geometry.ts';
+import type { MapLayout } from '../../../render/layout.ts';
+import {
+  chevron,
+  plateOn,
+  stopMark,
+  straightCurve,
+  wavePath,
+} from '../../../render/fault-marks.ts';
+import { textWidth } from '../../../render/text-width.ts';
+import { hostIsolation } from './connectivity.ts';
+import type { FaultTextContext } from '../../text/fault-text-context.ts';
+import { isPair } from '../../text/host-pairs.ts';
+import type { DirectedHostPair } from '../../text/host-pairs.ts';
+import './map-marks.css';
+
+interface MarksProps {
+  readonly layout: MapLayout;
+  readonly tongue: FaultTextContext;
+  readonly slice: RunSummary;
+}
+
+export const tagSize = ({ unit }: MapLayout): number => Math.max(12, 0.78 * unit);
+
+/** A small one-line label on the map. */
+export function FaultTag({ rect, text, size }: { rect: Rect; text: string; size: number }) {
+  return (
+    <g className="map-tag">
+      <rect {...rect} rx={3} />
+      <text x={rect.x + rect.width / 2} y={rect.y + rect.height / 2 + 0.36 * size} fontSize={size}>
+        {text}
+      </text>
+    </g>
+  );
+}
+
+/** Draws storm waves, one-way chevrons, and block and hold marks, between the cables and the messages. */
+export function CableMarks({ layout, tongue: context, slice }: MarksProps) {
+  const { faults, cuts } = slice;
+  return (
+    <g aria-hidden="true">
+      {layout.cables.map((curve) =>
+        faults.fibres[curve.fibre]?.stormUntil != null && cuts[curve.fibre] === undefined ? (
+          <Stormy key={curve.fibre} curve={curve} layout={layout} />
+        ) : null,
+      )}
+      <BlockedDirections layout={layout} tongue={context} slice={slice} />
+    </g>
+  );
+}
+
+function Stormy({ curve, layout }: { curve: CableCurve; layout: MapLayout }) {
+  const wave = wavePath(curve, layout.unit);
+  return (
+    <g className="map-storm">
+      <path className="map-storm-area" d={pathOf(curve.points)} strokeWidth={3.4 * layout.unit} />
+      <path className="map-storm-bed" d={wave} strokeWidth={layout.cableWidth + 3} />
+      <path className="map-storm-wave" d={wave} strokeWidth={layout.cableWidth} />
+    </g>
+  );
+}
+
+/** Distance of a block or hold mark from the receiving node, per mille of the path. */
+const RECEIVER_OFFSET = 240;
+
+type Pair = readonly [from: string, to: string];
+
+/** Replaces the host pairs of an active named one-way cut with its cables, so that only those are marked. */
+function collapseOneWayCuts(
+  blocked: readonly Pair[],
+  { layout, tongue: context }: MarksProps,
+): readonly Pair[] {
+  const { scenario } = context;
+  return scenario.cuts.reduce((pairs, cut) => {
+    const own = cut.oneWay ? oneWayCutBlock(scenario, cut).pairs : [];
+    if (own.length === 0 || !own.every((pair) => pairs.some(isPair(...pair)))) return pairs;
+    const isUnheard = (site: string | undefined): boolean =>
+      scenario.hosts.some((host) => host.site === site && cut.groups[0]!.hosts.includes(host.id));
+    const cables = layout.cables
+      .filter(({ fibre }) => cut.fibres.includes(fibre))
+      .map(({ fibre, a, b }): Pair =>
+        isUnheard(scenario.fibres.find(({ id }) => id === fibre)?.a) ? [a, b] : [b, a],
+      );
+    return [...pairs.filter((pair) => !own.some(isPair(...pair))), ...cables];
+  }, blocked);
+}
+
+function BlockedDirections(props: MarksProps) {
+  const { layout, tongue: context, slice } = props;
+  const { held } = slice.faults;
+  const blocked = collapseOneWayCuts(slice.faults.blocked, props);
+  const hosts = context.scenario.hosts.map(({ id }) => id);
+  const muted = (host: string): boolean =>
+    !['none', 'some-deaf'].includes(hostIsolation(slice, host, hosts).kind);
+  const marked = [
+    ...blocked.map((pair) => ({ pair, kind: 'block' as const })),
+    ...held.map((pair) => ({ pair, kind: 'hold' as const })),
+  ];
+  return marked.map(({ pair, kind }) => {
+    const found = pathBetween(layout, pair);
+    if (!found) return null;
+    const { way: path, direct, towards } = found;
+    const [from, to] = pair;
+    // An isolated host has its own tag; dotted lines to every other host would clutter the map.
+    if (!direct && kind === 'block' && (muted(from) || muted(to))) return null;
+    const oneWay = kind === 'block' && !blocked.some(isPair(to, from));
+    const back = towards === 'b' ? 'a' : 'b';
+    return (
+      <g key={`${kind} ${pair.join(' ')}`} className={`map-way map-way-${kind}`}>
+        {!direct && <path className="map-way-dots" d={pathOf(path.points)} />}
+        {oneWay &&
+          [430, 500, 570].map((where) => (
+            <path
+              key={where}
+              className="map-chevron"
+              d={chevron(path, where, back, layout.unit)}
+              strokeWidth={0.19 * layout.unit}
+            />
+          ))}
+        <Stop
+          way={path}
+          where={towards === 'b' ? 1000 - RECEIVER_OFFSET : RECEIVER_OFFSET}
+          kind={kind}
+          layout={layout}
+        />
+      </g>
+    );
+  });
+}
+
+function Stop(props: {
+  readonly way: CableCurve;
+  readonly where: number;
+  readonly kind: 'block' | 'hold';
+  readonly layout: MapLayout;
+}) {
+  const { unit } = props.layout;
+  const d = stopMark(props.way, props.where, props.kind, unit);
+  return (
+    <>
+      <path className="map-stop-bed" d={d} strokeWidth={0.5 * unit} />
+      <path className="map-stop" d={d} strokeWidth={0.2 * unit} />
+    </>
+  );
+}
+
+/** The path between two hosts (their cable, or else a straight line) and which end is the receiver. */
+function pathBetween(
+  layout: MapLayout,
+  [from, to]: DirectedHostPair,
+): { way: CableCurve; direct: boolean; towards: 'a' | 'b' } | null {
+  const cable = layout.cables.find(
+    ({ a, b }) => (a === from && b === to) || (a === to && b === from),
+  );
+  if (cable) return { way: cable, direct: true, towards: cable.b === to ? 'b' : 'a' };
+  const [start, end] = [layout.nodes[from], layout.nodes[to]];
+  return start && end ? { way: straightCurve(start, end), direct: false, towards: 'b' } : null;
+}
+
+/** A link's faults as space-separated tokens for the stylesheet; '' if there are none. */
+export function strainOf(
+  { faults, cuts }: RunSummary,
+  { id, a, b }: { id: string; a: string; b: string },
+): string {
+  const fault = faults.fibres[id];
+  const one = faults.blocked.some(isPair(a, b)) !== faults.blocked.some(isPair(b, a));
+  return [
+    fault && fault.extra > 0 ? 'slow' : '',
+    fault && fault.loss > 0 ? 'lossy' : '',
+    fault && fault.stormUntil !== null && cuts[id] === undefined ? 'stormy' : '',
+    one ? 'one-way' : '',
+  ]
+    .filter((part) => part !== '')
+    .join(' ');
+}
+
+/** Short descriptions of a link's faults. */
+export function linkFaultTexts(
+  { says: messages, scenario }: FaultTextContext,
+  { faults }: RunSummary,
+  fibre: string,
+): string[] {
+  const fault = faults.fibres[fibre];
+  if (!fault) return [];
+  const usual = scenario.fibres.find(({ id }) => id === fibre)?.loss ?? 0;
+  return [
+    fault.stormUntil === null ? '' : messages.tag.storm,
+    fault.extra > 0 ? messages.tag.extra({ by: fault.extra }) : '',
+    fault.loss === usual ? '' : messages.tag.loss({ share: fault.loss }),
+  ].filter((part) => part !== '');
+}
+
+/**
+ * Short descriptions of a replica's faults, except crash and pause, which its lamp shows. Tags omit partial
+ * blocks, which the map shows with chevrons.
+ */
+export function hostFaultTexts(
+  { says: messages, scenario }: FaultTextContext,
+  slice: RunSummary,
+  host: string,
+  where: 'plates' | 'label',
+): string[] {
+  const fault = slice.faults.hosts[host];
+  const usual = scenario.hosts.find(({ id }) => id === host)?.clockOffset ?? 0;
+  const mute = hostIsolation(
+    slice,
+    host,
+    scenario.hosts.map(({ id }) => id),
+  );
+  return [
+    where === 'plates' && mute.kind === 'some-deaf' ? '' : muteText(messages, mute),
+    fault && fault.clockOffset !== usual
+      ? messages.tag.clock({ by: fault.clockOffset - usual })
+      : '',
+    fault && fault.diskExtra > 0 ? messages.tag.disk({ by: fault.diskExtra }) : '',
+  ].filter((part) => part !== '');
+}
+
+function muteText(
+  { mute }: FaultTextContext['says'],
+  how: ReturnType<typeof hostIsolation>,
+): string {
+  switch (how.kind) {
+    case 'none':
+      return '';
+    case 'some-deaf':
+      return mute.someDeaf(how);
+    case 'dumb':
+    case 'deaf':
+    case 'alone':
+      return mute[how.kind];
+  }
+}
+
+/** Draws a tag on each faulty link and under each faulty replica's value label, above the messages. */
+export function FaultTags({ layout, tongue: context, slice }: MarksProps) {
+  const size = tagSize(layout);
+  const small = layout.kind === 'phone';
+  const height = 1.7 * size;
+  const boxOf = (text: string) => ({ width: textWidth(text, size) + 0.9 * size, height });
+  const taken: Rect[] = layout.signs.map(({ rect }) => rect);
+  const tags: { key: string; text: string; rect: Rect }[] = [];
+  const put = (key: string, text: string, rect: Rect): void => {
+    taken.push(rect);
+    tags.push({ key, text, rect });
+  };
+  for (const { host, rect } of layout.signs) {
+    for (const [i, text] of hostFaultTexts(context, slice, host, 'plates').entries()) {
+      const box = boxOf(text);
+      const below = rect.y + rect.height + 3 + i * (height + 2);
+      const y = below + height < layout.height ? below : rect.y - (i + 1) * (height + 3);
+      const x = Math.min(Math.max(2, rect.x), layout.width - box.width - 2);
+      put(`${host} ${i}`, text, { x, y, ...box });
+    }
+  }
+  for (const curve of layout.cables) {
+    const faultTexts = linkFaultTexts(context, slice, curve.fibre);
+    // On a phone the waves are enough to show a storm, so tags show only amounts.
+    const text = faultTexts.filter((part) => !small || part !== context.says.tag.storm).join(' · ');
+    const oneWay = strainOf(slice, { ...curve, id: curve.fibre }).includes('one-way');
+    if (text !== '') put(curve.fibre, text, plateOn(curve, boxOf(text), taken, layout, oneWay));
+  }
+  return (
+    <g aria-hidden="true">
+      {tags.map(({ key, ...tag }) => (
+        <FaultTag key={key} {...tag} size={size} />
+      ))}
+    </g>
+  );
+}

@@ -1,0 +1,55 @@
+/** The interventions available for a message in flight. */
+import type { Micros } from '../../../engine/index.ts';
+import { messageOf, messageIntervention } from '../../../store/run/in-flight.ts';
+import type { App, FlightFrame, Frame } from '../../../store/state/app.ts';
+import type { OperationRecord } from '../../../engine/index.ts';
+import type { MapAction } from '../../map/picked-button.tsx';
+import { messageText } from '../../text/message-intervention-text.ts';
+import { amountAsked } from '../../text/phone-text.ts';
+import { capital } from '../../text/fault-text-context.ts';
+import type { FaultTextContext } from '../../text/fault-text-context.ts';
+
+/** Duration of a timed hold: long enough for the message to arrive after any that it raced with. */
+export const TIMED_HOLD: Micros = 1_000_000;
+
+/** Describes a message and its operation: "Asha’s request · pay ₹400". */
+export function flightText(
+  context: FaultTextContext,
+  flight: FlightFrame,
+  operations: readonly OperationRecord[],
+): string {
+  const { map } = context.words;
+  const text = capital(messageText(context, messageOf(context.scenario, flight)));
+  const asked = operations.find(({ id }) => id === flight.serves);
+  if (!asked) return text;
+  const amount = amountAsked(asked);
+  return `${text} · ${amount === 0 ? map.check : map.request({ amount })}`;
+}
+
+/** A message's actions: drop, hold or release, and duplicate. `more` adds a timed hold. */
+export function messageActions(
+  { says: { message: messages }, scenario }: FaultTextContext,
+  app: App,
+  frame: Frame,
+  flight: FlightFrame,
+  more = false,
+): readonly MapAction[] {
+  const { slice } = app.store.getState();
+  const isHeld = slice.faults.messages?.held[flight.id] !== undefined;
+  const action = (
+    label: string,
+    kind: Parameters<typeof messageIntervention>[0],
+    lasts?: Micros,
+  ): MapAction => ({
+    label,
+    act: () => app.actions.hand(messageIntervention(kind, flight, frame, scenario, lasts)),
+  });
+  return [
+    action(messages.drop, 'drop'),
+    isHeld ? action(messages.release, 'release') : action(messages.hold, 'hold'),
+    action(messages.double, 'double'),
+    ...(more && !isHeld
+      ? [action(messages.holdFor({ lasts: TIMED_HOLD }), 'hold', TIMED_HOLD)]
+      : []),
+  ];
+}

@@ -1,0 +1,88 @@
+/** Lists the messages in flight, for keyboard and screen-reader users. */
+import { useState } from 'react';
+import { inFlightMessages } from '../../../store/run/in-flight.ts';
+import type { Frame } from '../../../store/state/app.ts';
+import { useShell } from '../../base/context.ts';
+import { RadioTiles } from './radio-tiles.tsx';
+import { flightText, messageActions } from './message-actions.ts';
+import type { FaultPanelContext } from './use-fault-panel-context.ts';
+import { usePausedFrame } from './use-paused-frame.ts';
+
+/** Maximum messages listed; background traffic can have thousands in flight. */
+const MOST = 100;
+
+export function MessageFaultsSection({ breaking }: { readonly breaking: FaultPanelContext }) {
+  const { app } = useShell();
+  const { message: text } = breaking.tongue.says;
+  const frame = usePausedFrame();
+  return (
+    <>
+      <p className="second">{text.means}</p>
+      {frame ? (
+        <Messages breaking={breaking} frame={frame} />
+      ) : (
+        <button type="button" className="toggle" onClick={() => app.actions.play(false)}>
+          {text.pause}
+        </button>
+      )}
+    </>
+  );
+}
+
+function Messages({
+  breaking,
+  frame,
+}: {
+  readonly breaking: FaultPanelContext;
+  readonly frame: Frame;
+}) {
+  const { app } = useShell();
+  const { tongue: context, slice } = breaking;
+  const { message: text } = context.says;
+  const [all, setAll] = useState(false);
+  // Cleared after an action, so that a second press does not affect the next message.
+  const [chosen, setChosen] = useState<number | 'first' | null>('first');
+  const flights = inFlightMessages(frame);
+  const near = flights.filter(({ weight }) => weight !== 'background');
+  const shown = all || near.length === 0 ? flights.slice(0, MOST) : near;
+  const rest = flights.length - shown.length;
+  const flight = chosen === 'first' ? shown[0] : shown.find(({ id }) => id === chosen);
+  const actions = messageActions(context, app, frame, flight ?? flights[0]!, true);
+  if (flights.length === 0) return <p>{text.none}</p>;
+  return (
+    <>
+      <RadioTiles
+        legend={text.list}
+        options={shown.map((one) => ({
+          value: one.id,
+          label: flightText(context, one, slice.operations),
+        }))}
+        chosen={flight?.id ?? null}
+        onChoose={setChosen}
+      />
+      {rest > 0 && !all && (
+        <button type="button" className="link" onClick={() => setAll(true)}>
+          {text.rest({ messages: rest })}
+        </button>
+      )}
+      <div className="break-row">
+        {actions.map(({ label, act }) => (
+          <button
+            key={label}
+            type="button"
+            className="toggle break-deed"
+            aria-disabled={!flight}
+            data-idle={flight ? undefined : ''}
+            onClick={() => {
+              if (!flight) return;
+              act();
+              setChosen(null);
+            }}
+          >
+            {label}
+          </button>
+        ))}
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,46 @@
+/** The faults panel's phone section: moves a client to another replica. */
+import { useState } from 'react';
+import { personName } from '../../../i18n/names.ts';
+import { RadioTiles } from './radio-tiles.tsx';
+import { standsAt } from '../../text/fault-text-context.ts';
+import type { FaultPanelContext } from './use-fault-panel-context.ts';
+
+export function PhoneFaultsSection({ breaking }: { readonly breaking: FaultPanelContext }) {
+  const { tongue: context, slice, act: intervene } = breaking;
+  const { says: text, words, scenario } = context;
+  const [chosen, setChosen] = useState<string | null>(null);
+  const phones = slice.phones.map(({ client }) => client);
+  const client = scenario.clients.find(({ id }) => id === (chosen ?? phones[0]));
+  if (!client) return null;
+  const uses = slice.faults.moved[client.id] ?? client.host;
+  const serving = scenario.services[client.service]?.hosts ?? [];
+  return (
+    <>
+      <p className="second">
+        {text.phone.means} {text.phone.sticky}
+      </p>
+      <RadioTiles
+        legend={text.phone.which}
+        options={phones.map((id) => ({ value: id, label: personName(words, id) }))}
+        chosen={client.id}
+        onChoose={setChosen}
+      />
+      <fieldset className="break-deeds">
+        <legend>{text.phone.usesWhich}</legend>
+        <div className="break-row">
+          {serving.map((host) => (
+            <button
+              key={host}
+              type="button"
+              className="toggle"
+              aria-pressed={host === uses}
+              onClick={() => intervene({ kind: 'move', client: client.id, host })}
+            >
+              {standsAt(context, client.id, host).place}
+            </button>
+          ))}
+        </div>
+      </fieldset>
+    </>
+  );
+}

@@ -1,0 +1,121 @@
+/** The faults panel's replica section: crash and pause, clock skew and disk latency. */
+import { useState } from 'react';
+import { LIMITS } from '../../../store/editor/limits.ts';
+import { setIntervention } from '../../../store/run/fault-settings.ts';
+import { amount } from '../../../i18n/faults/amounts.ts';
+import { useActions, useApp, useScreen, useShell } from '../../base/context.ts';
+import { RadioTiles } from './radio-tiles.tsx';
+import { Presets } from './presets.tsx';
+import type { FaultPanelContext } from './use-fault-panel-context.ts';
+
+const MILLI = 1000;
+const SECOND = 1_000_000;
+/** Clock offsets: none, typical drift without NTP, one bad NTP reply (both signs), and a wrong minute. */
+const OFFSETS = [0, 250 * MILLI, 2 * SECOND, -2 * SECOND, 60 * SECOND] as const;
+/** Extra fsync latency: none, and a slow, a stalling and a failing disk. */
+const SYNCS = [0, 20 * MILLI, 200 * MILLI, SECOND] as const;
+
+export function ReplicaFaultsSection({ breaking }: { readonly breaking: FaultPanelContext }) {
+  const { tongue: context, hosts, act: intervene } = breaking;
+  const { says: text, nameOf } = context;
+  const { screen } = useShell();
+  const actions = useActions();
+  const aim = useScreen((state) => state.aim);
+  // Default to the leader at the time the panel opened, so that an election does not change the selection.
+  const leader = useApp((state) => state.slice.leader);
+  const [first] = useState(leader);
+  const now = hosts.find(({ host }) => host === (aim.host ?? first)) ?? hosts[0];
+  if (!now) return null;
+  const { host } = now;
+  const usual = context.scenario.hosts.find(({ id }) => id === host)?.clockOffset ?? 0;
+  const clock = (offset: number): string =>
+    offset === usual ? text.copy.clockRight : text.tag.clock({ by: offset - usual });
+  return (
+    <>
+      <RadioTiles
+        legend={text.copy.which}
+        options={hosts.map((each) => ({ value: each.host, label: nameOf(each.host) }))}
+        chosen={host}
+        onChoose={(chosen) => screen.setState({ aim: { ...aim, host: chosen } })}
+      />
+      <fieldset className="break-deeds">
+        <legend>{text.copy.machine}</legend>
+        <div className="break-row">
+          <FaultButton
+            label={text.copy.crash}
+            idle={!now.up}
+            onDo={() => intervene({ kind: 'crash', host })}
+          />
+          <FaultButton
+            label={text.copy.restart}
+            idle={now.up}
+            onDo={() => intervene({ kind: 'restart', host })}
+          />
+          <FaultButton
+            label={text.copy.pause}
+            idle={!now.up || now.paused}
+            onDo={() => intervene({ kind: 'pause', host })}
+          />
+          <FaultButton
+            label={text.copy.resume}
+            idle={!now.paused}
+            onDo={() => intervene({ kind: 'resume', host })}
+          />
+          <button type="button" className="link" onClick={() => actions.inspect(host)}>
+            {text.copy.look}
+          </button>
+        </div>
+        <p className="second">
+          {text.copy.crashMeans} {text.copy.pauseMeans}
+        </p>
+      </fieldset>
+      <Presets
+        key={`clock ${host}`}
+        legend={text.copy.clock}
+        means={text.copy.clockMeans}
+        presets={OFFSETS.map((by) => ({ value: usual + by, label: clock(usual + by) }))}
+        now={now.clockOffset}
+        by={text.copy.clockBy}
+        set={text.set}
+        scale={MILLI}
+        min={-LIMITS.timer / MILLI}
+        max={LIMITS.timer / MILLI}
+        onSet={(offset) => intervene({ kind: 'skew', host, offset: Math.round(offset) })}
+      />
+      <Presets
+        key={`disk ${host}`}
+        legend={text.copy.disk}
+        means={text.copy.diskMeans}
+        presets={SYNCS.map((by) => ({
+          value: by,
+          label: by === 0 ? text.copy.diskUsual : `+${amount(by)}`,
+        }))}
+        now={now.diskExtra}
+        by={text.copy.diskBy}
+        set={text.set}
+        scale={MILLI}
+        min={0}
+        max={LIMITS.latency / MILLI}
+        onSet={(by) => intervene(setIntervention('disk', host, by))}
+      />
+    </>
+  );
+}
+
+/** A fault button. If `idle` (it would have no effect), it looks muted and explains why when pressed. */
+export function FaultButton(props: {
+  readonly label: string;
+  readonly idle: boolean;
+  readonly onDo: () => void;
+}) {
+  return (
+    <button
+      type="button"
+      className="button quiet break-deed"
+      data-idle={props.idle ? '' : undefined}
+      onClick={props.onDo}
+    >
+      {props.label}
+    </button>
+  );
+}

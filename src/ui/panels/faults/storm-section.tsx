@@ -1,0 +1,62 @@
+/** The faults panel's storm section: choose a duration, then aim the storm on the map. */
+import { useState } from 'react';
+import { amount } from '../../../i18n/faults/amounts.ts';
+import { fibreName } from '../../../i18n/names.ts';
+import { useActions, useShell } from '../../base/context.ts';
+import { RadioTiles } from './radio-tiles.tsx';
+import { capital } from '../../text/fault-text-context.ts';
+import type { FaultPanelContext } from './use-fault-panel-context.ts';
+
+const SECOND = 1_000_000;
+const LASTS = [5 * SECOND, 15 * SECOND, 60 * SECOND] as const;
+
+export function StormFaultsSection({ breaking }: { readonly breaking: FaultPanelContext }) {
+  const { tongue: context, slice } = breaking;
+  const { says: text, words } = context;
+  const { screen } = useShell();
+  const actions = useActions();
+  const [lasts, setLasts] = useState<number>(LASTS[1]);
+  const stormy = Object.entries(slice.faults.fibres).filter(
+    ([, { stormUntil }]) => stormUntil !== null,
+  );
+  return (
+    <>
+      <p className="second">{text.weather.means}</p>
+      <RadioTiles
+        legend={text.weather.lasts}
+        options={LASTS.map((value) => ({ value, label: amount(value) }))}
+        chosen={lasts}
+        onChoose={setLasts}
+      />
+      <div className="break-row">
+        <button
+          type="button"
+          className="button"
+          onClick={() => {
+            actions.openPanel(null);
+            actions.dismissNotice();
+            // Wait a frame: closing the panel first restores the focus, and then the storm tool takes it.
+            requestAnimationFrame(() => screen.setState({ storm: lasts }));
+          }}
+        >
+          {text.weather.take}
+        </button>
+      </div>
+      <h3>{text.weather.now}</h3>
+      {stormy.length === 0 ? (
+        <p>{text.weather.none}</p>
+      ) : (
+        <ul className="plain-list">
+          {stormy.map(([fibre, { stormUntil }]) => (
+            <li key={fibre}>
+              {text.weather.nowOver({
+                cable: capital(fibreName(words, fibre)),
+                left: Math.max(0, (stormUntil ?? 0) - slice.time),
+              })}
+            </li>
+          ))}
+        </ul>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,33 @@
+/** The messages, menus and map marks for faults other than cuts. Lazy-loaded to keep the initial bundle small. */
+import { useCallback, useState } from 'react';
+import { loadFaultMessages } from '../../../i18n/load-faults.ts';
+import type { FaultMessages } from '../../../i18n/load-faults.ts';
+import { useLazy } from '../../base/lazy.ts';
+import type { Load } from '../../base/lazy.ts';
+
+export interface FaultKit {
+  readonly says: FaultMessages;
+  readonly tools: typeof import('./kit.ts');
+}
+
+const loadKit: Load<FaultKit> = async (language) => {
+  const [text, tools] = await Promise.all([loadFaultMessages(language), import('./kit.ts')]);
+  return { says: text, tools };
+};
+
+/** Returns null until the kit is wanted and loaded, or 'missing' if loading failed. */
+export function useFaultKit(
+  wanted: boolean,
+  /** Changing this number retries a failed load. */
+  attempt = 0,
+  /** Called after each failed load. Must be a stable function. */
+  onMissing?: () => void,
+): FaultKit | 'missing' | null {
+  const [missing, setMissing] = useState(false);
+  const reportMissing = useCallback(() => {
+    setMissing(true);
+    onMissing?.();
+  }, [onMissing]);
+  const kit = useLazy(wanted ? loadKit : null, reportMissing, attempt);
+  return kit ?? (missing ? 'missing' : null);
+}

@@ -1,0 +1,19 @@
+/** Notes for scenarios with several focus options: which one a panel describes, or that a figure covers all. */
+import { focusOf, focusOptions } from '../../store/run/focus.ts';
+import { FOCUS_LABELS } from '../../i18n/datatypes/focus-labels.ts';
+import { useApp, useShell } from '../base/context.ts';
+
+export function FocusNote() {
+  const { language } = useShell();
+  const { about, names } = FOCUS_LABELS[language];
+  const key = useApp(({ scenario }) =>
+    focusOptions(scenario).length > 1 ? focusOf(scenario).key : null,
+  );
+  return key === null ? null : <p className="second">{about(names[key] ?? key)}</p>;
+}
+
+export function AllServices() {
+  const { language } = useShell();
+  const isOne = useApp(({ scenario }) => focusOptions(scenario).length < 2);
+  return isOne ? null : <p className="second">{FOCUS_LABELS[language].all}</p>;
+}

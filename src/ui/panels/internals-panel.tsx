@@ -1,0 +1,23 @@
+/** Lazy-loading for the panels that show internals. Their code and messages load when one is first opened. */
+import type { ComponentType } from 'react';
+import { loadInside } from '../../i18n/load-inside.ts';
+import type { InsideMessages } from '../../i18n/load-inside.ts';
+import { usePanelChunk } from '../base/lazy.ts';
+import type { Load } from '../base/lazy.ts';
+
+export interface InternalsPanelProps {
+  readonly inside: InsideMessages;
+}
+type View = ComponentType<InternalsPanelProps>;
+
+/** Wraps a panel's loader in a component that also loads the inspector messages. */
+export function internalsPanel(view: () => Promise<View>): ComponentType {
+  const load: Load<InternalsPanelProps & { readonly View: View }> = async (language) => {
+    const [View, words] = await Promise.all([view(), loadInside(language)]);
+    return { View, inside: words };
+  };
+  return function InternalsPanel() {
+    const loaded = usePanelChunk(load);
+    return loaded && <loaded.View inside={loaded.inside} />;
+  };
+}

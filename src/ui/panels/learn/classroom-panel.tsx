@@ -1,0 +1,72 @@
+/** The classroom panel: a talk driven by a presentation remote, the teacher's notes and the handout. */
+import { useState } from 'react';
+import type { Lesson } from '../../../engine/index.ts';
+import { TALKS, stopsOf } from '../../../store/lesson/talks.ts';
+import { useScreen, useShell } from '../../base/context.ts';
+import { Panel } from '../../base/panel/panel.tsx';
+import { titleOf } from '../../text/lesson-text.ts';
+import { enterPresenterView } from '../presenter/presenter.ts';
+import { usePageAddress } from '../share/page-address.ts';
+import { ReachNote } from '../share/reach-note.tsx';
+import { Handout, Sheet } from './handout.tsx';
+import { useLessonTextContext, usePlayer, useProgress } from './kit.ts';
+import './learn.css';
+
+const wholeOf = (lesson: Lesson) => lesson.steps.map((_, step) => ({ lesson, step }));
+
+export function ClassroomPanel() {
+  const context = useLessonTextContext();
+  const shell = useShell();
+  const address = usePageAddress();
+  const isPresenting = useScreen(({ room }) => room);
+  const player = usePlayer();
+  const { lesson, talk: running } = useProgress();
+  // The talk's length in minutes; 0 selects the open lesson.
+  const [talk, setTalk] = useState<number>(lesson ? running : 20);
+  const [printed, setPrinted] = useState<{ readonly forTeacher: boolean } | null>(null);
+  if (!context) return null;
+  const { hall: text } = context.says;
+  const stops = talk === 0 && lesson ? wholeOf(lesson) : stopsOf(talk);
+  const choose = (minutes: number): void => {
+    setTalk(minutes);
+    // Discard the prepared handout, whose answers belong to the previous talk.
+    setPrinted(null);
+  };
+  const start = (): void => {
+    player.start(stops[0]!, talk);
+    enterPresenterView(shell, () => talk > 0 && shell.app.actions.openPanel('intro'));
+  };
+  return (
+    <Panel title={text.title}>
+      <fieldset className="learn-lengths">
+        <legend>{text.length}</legend>
+        {[...TALKS, ...(lesson ? [0] : [])].map((n) => (
+          <label key={n} className="choice">
+            <input type="radio" name="talk" checked={n === talk} onChange={() => choose(n)} />
+            {n === 0 ? titleOf(context, lesson!) : text.minutes({ n })}
+          </label>
+        ))}
+      </fieldset>
+      <p>{text.how}</p>
+      <div className="panel-buttons learn-buttons">
+        <button type="button" className="button" onClick={start}>
+          {text.start}
+        </button>
+        {[false, true].map((forTeacher) => (
+          <button
+            key={String(forTeacher)}
+            type="button"
+            className="button quiet"
+            onClick={() => setPrinted({ forTeacher })}
+          >
+            {forTeacher ? text.printOwn : text.print}
+          </button>
+        ))}
+      </div>
+      <ReachNote address={address} />
+      {printed && <Handout {...{ tongue: context, talk, stops, asked: printed }} />}
+      <p className="second">{text.before}</p>
+      {talk > 0 && !isPresenting && <Sheet tongue={context} talk={talk} />}
+    </Panel>
+  );
+}

@@ -1,0 +1,77 @@
+/** Buttons for the most common interventions, so that a lesson can be made without leaving the form. */
+import type { LessonIntervention } from '../../../engine/index.ts';
+import { SHORTEST_END, interventionGroups } from '../../../store/lesson/maker.ts';
+import type { LessonSourceRun } from '../../../store/lesson/maker.ts';
+import { focusOf } from '../../../store/run/focus.ts';
+import { RUN_END } from '../../../store/run/pacing.ts';
+import { useApp, useShell } from '../../base/context.ts';
+import { offeredAmount, isReadOnlyClient } from '../../base/offered.ts';
+import { lessonActionText } from '../../text/lesson-text.ts';
+import type { LessonTextProps } from './kit.ts';
+
+const CUTS = 3;
+const PHONES = 2;
+
+interface Props extends LessonTextProps {
+  readonly material: LessonSourceRun;
+  readonly onChange: (material: LessonSourceRun) => void;
+}
+
+export function MakerInterventions({ tongue: context, material, onChange }: Props) {
+  const { maker: text } = context.says;
+  const { app, screen } = useShell();
+  const { run, scenario, playhead } = material;
+  const broken = Object.keys(useApp(({ slice }) => slice.cuts));
+  const phones = useApp(({ slice }) => slice.phones).slice(0, PHONES);
+  const { key, kept: valueKind, isFlow, addsUp } = focusOf(scenario);
+  const suggestions: LessonIntervention[] = [
+    ...scenario.cuts
+      .filter(({ oneWay }) => !oneWay)
+      .slice(0, CUTS)
+      .map(({ fibres }) => ({ kind: 'cut' as const, fibres })),
+    ...phones.flatMap(({ client }, index): LessonIntervention[] => {
+      const check = { kind: 'invoke', client, act: { kind: 'check', key } } as const;
+      if (valueKind !== 'rupees' || isFlow || addsUp || isReadOnlyClient(app, client))
+        return [check];
+      const amount = offeredAmount(app, screen.getState(), client, index);
+      return [{ ...check, act: { kind: 'change', key, change: { kind: 'pay', amount } } }, check];
+    }),
+    { kind: 'heal', fibres: broken },
+  ];
+  const last = interventionGroups(run).at(-1);
+  const at = Math.max(playhead, last?.at ?? 0) + 1;
+  const changes = (suggestion: LessonIntervention): boolean =>
+    !('fibres' in suggestion) ||
+    suggestion.fibres.some((id) => broken.includes(id) === (suggestion.kind === 'heal'));
+  const show = (interventions: LessonSourceRun['run']['interventions'], until: number): void => {
+    const next = { scenario, run: { ...run, interventions }, playhead: until };
+    app.actions.showRun(next.run, until);
+    app.actions.openPanel('maker');
+    onChange(next);
+  };
+  return (
+    <fieldset className="maker-acts">
+      <legend>{text.add}</legend>
+      {suggestions.map((suggestion, index) => (
+        <button
+          key={index}
+          type="button"
+          className="button quiet"
+          disabled={!changes(suggestion) || at + SHORTEST_END > RUN_END}
+          onClick={() => show([...run.interventions, { ...suggestion, at }], at + SHORTEST_END)}
+        >
+          {lessonActionText(context, scenario, suggestion)}
+        </button>
+      ))}
+      {last && (
+        <button
+          type="button"
+          className="link"
+          onClick={() => show(run.interventions.slice(0, -last.acts.length), last.at - 1)}
+        >
+          {text.removeLast}
+        </button>
+      )}
+    </fieldset>
+  );
+}

@@ -1,0 +1,101 @@
+/** Panel for a replica's service time, and the queues and overload that it causes under load. */
+import { useMemo } from 'react';
+import { useShallow } from 'zustand/shallow';
+import type { Run } from '../../../engine/index.ts';
+import { mainServiceOf } from '../../../store/run/main-service.ts';
+import type { CityMessages } from '../../../i18n/load-city.ts';
+import { placeName } from '../../../i18n/names.ts';
+import { loadCity } from '../../../i18n/load-city.ts';
+import { Panel } from '../../base/panel/panel.tsx';
+import { useActions, useApp, useMessages } from '../../base/context.ts';
+import { usePanelChunk } from '../../base/lazy.ts';
+import { idsOf } from '../meters/ids.ts';
+import './city.css';
+
+/** Service times per message in microseconds: none, what 200 clients can sustain, and well above that. */
+const SERVICE_TIMES = [0, 300, 1000] as const;
+
+export function CrowdPanel() {
+  const text = usePanelChunk(loadCity)?.crowd;
+  if (!text) return null;
+  return (
+    <Panel title={text.title}>
+      <p className="second">{text.lead}</p>
+      <ServiceTimeChoice says={text} />
+      <Overload says={text} />
+    </Panel>
+  );
+}
+
+type CrowdText = CityMessages['crowd'];
+
+/** The user's setting at `path`, read from the run so that it shows before the replay finishes. */
+function chosen({ settings }: Run, path: string): number | undefined {
+  const value = settings.findLast((setting) => setting.path === path)?.value;
+  return typeof value === 'number' ? value : undefined;
+}
+
+function ServiceTimeChoice({ says: text }: { readonly says: CrowdText }) {
+  const actions = useActions();
+  const [service, now] = useApp(
+    useShallow(({ run, scenario }) => {
+      const { id, settings } = mainServiceOf(scenario);
+      const micros = chosen(run, `services.${id}.serviceMicros`) ?? settings.serviceMicros ?? 0;
+      return [id, micros] as const;
+    }),
+  );
+  const works = SERVICE_TIMES.some((each) => each === now)
+    ? SERVICE_TIMES
+    : [...SERVICE_TIMES, now];
+  return (
+    <fieldset className="crowd-choices">
+      <legend>{text.work}</legend>
+      {works.map((micros) => (
+        <label key={micros} className="choice">
+          <input
+            type="radio"
+            name="crowd-work"
+            checked={micros === now}
+            onChange={() => actions.refit(`services.${service}.serviceMicros`, micros)}
+          />
+          {micros === 0 ? text.noTime : text.workFor({ millis: String(micros / 1000) })}
+        </label>
+      ))}
+      <p className="second">{text.workMeans}</p>
+    </fieldset>
+  );
+}
+
+function Overload({ says: text }: { readonly says: CrowdText }) {
+  const words = useMessages();
+  const actions = useActions();
+  const [operations, queues, hosts] = useApp(
+    useShallow(({ slice, scenario }) => [slice.operations, slice.meters.queues, scenario.hosts]),
+  );
+  const refused = useMemo(
+    () => operations.filter(({ outcome, why }) => outcome === 'failed' && why === 'overload'),
+    [operations],
+  );
+  const longest = queues.reduce((most, n, i) => (n > (queues[most] ?? 0) ? i : most), 0);
+  const waits = queues[longest] ?? 0;
+  return (
+    <section>
+      <h3>{text.soFar}</h3>
+      <p>{text.overload({ n: refused.length, of: operations.length })}</p>
+      <p className="second">
+        {waits === 0
+          ? text.noQueue
+          : text.waiting({ place: placeName(words, hosts[longest]?.site ?? ''), n: waits })}
+      </p>
+      {refused.length > 0 && (
+        <button
+          type="button"
+          className="button quiet"
+          onClick={() => actions.openPanel('operations', idsOf(refused))}
+        >
+          {text.show}
+        </button>
+      )}
+    </section>
+  );
+}

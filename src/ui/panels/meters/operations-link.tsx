@@ -1,0 +1,24 @@
+/** A number that opens the list of operations behind it. Renders `otherwise` if there are none. */
+import type { ReactNode } from 'react';
+import { useActions } from '../../base/context.ts';
+
+export function OperationsLink({
+  n,
+  ids,
+  children,
+  otherwise = null,
+}: {
+  /** The number of operations. `ids` is called only on click. */
+  readonly n: number;
+  readonly ids: () => readonly number[];
+  readonly children: ReactNode;
+  readonly otherwise?: ReactNode;
+}) {
+  const actions = useActions();
+  if (n === 0) return otherwise;
+  return (
+    <button type="button" className="number" onClick={() => actions.openPanel('operations', ids())}>
+      {children}
+    </button>
+  );
+}

@@ -1,0 +1,134 @@
+/**
+ * Compares the simulator's defaults with the upstream systems', grouped by which system they favour, with a button
+ * to use the upstream values.
+ */
+import { useMemo } from 'react';
+import { compareDefaults, shippedChange } from '../../../store/run/as-shipped.ts';
+import type { DefaultsComparison, Original } from '../../../store/run/as-shipped.ts';
+import { isAsShipped } from '../../../store/run/main-service.ts';
+import { list } from '../../../i18n/format.ts';
+import type { InsideMessages } from '../../../i18n/load-inside.ts';
+import type { InternalsPanelProps } from '../internals-panel.tsx';
+import { PROTOCOL_UI } from '../../protocols/index.ts';
+import { useActions, useApp, useMessages } from '../../base/context.ts';
+
+export function UpstreamDefaultsSection({ inside }: InternalsPanelProps) {
+  const words = inside.asShipped;
+  const actions = useActions();
+  const run = useApp((state) => state.run);
+  // The opening's run is fixed, so the button is hidden during the opening.
+  const opening = useApp((state) => state.beat !== null);
+  const beside = useMemo(() => compareDefaults(run), [run]);
+  const on = isAsShipped(run);
+  return (
+    <section className="originals">
+      <h3>{words.title}</h3>
+      <output>{on ? <b>{words.on}</b> : words.lead}</output>
+      {!opening && (
+        <p className="originals-set">
+          <button
+            type="button"
+            className="button"
+            onClick={() => actions.tune([shippedChange(!on)])}
+          >
+            {on ? words.back : words.set}
+          </button>
+          <small>{words.replays}</small>
+        </p>
+      )}
+      {beside.map((each) => (
+        <Service key={each.service} inside={inside} beside={each} on={on} />
+      ))}
+    </section>
+  );
+}
+
+interface Row {
+  readonly original: Original;
+  readonly ours: string | undefined;
+  readonly shipped: string | undefined;
+}
+
+/** The settings that differ. A setting that the scenario specifies is the same in both and is omitted. */
+function rowsOf(
+  inside: InsideMessages,
+  { ours, shipped, originals }: DefaultsComparison,
+): readonly Row[] {
+  const { values } = PROTOCOL_UI[ours.model.protocol]!;
+  const [here, there] = [values(inside, ours, 'ours'), values(inside, shipped, 'shipped')];
+  return originals
+    .map((original) => ({ original, ours: here[original.id], shipped: there[original.id] }))
+    .filter((row) => row.ours !== row.shipped);
+}
+
+function Service(props: {
+  readonly inside: InsideMessages;
+  readonly beside: DefaultsComparison;
+  readonly on: boolean;
+}) {
+  const { inside, beside, on } = props;
+  const { and } = useMessages();
+  const words = inside.asShipped;
+  const rows = rowsOf(inside, beside);
+  const names = beside.kept.map((id) => `“${words.names[id]}”`);
+  return (
+    <>
+      {rows.length === 0 ? (
+        <p>{words.none}</p>
+      ) : (
+        <Table words={words} of={beside.service} rows={rows} on={on} />
+      )}
+      {names.length > 0 && <p className="second">{words.kept({ names: list(names, and) })}</p>}
+    </>
+  );
+}
+
+function Table(props: {
+  readonly words: InsideMessages['asShipped'];
+  readonly of: string;
+  readonly rows: readonly Row[];
+  readonly on: boolean;
+}) {
+  const { words, of, rows, on } = props;
+  const whose = new Set(rows.map(({ original }) => original.whose));
+  const [first] = whose;
+  const head = (name: string, runs: boolean): string => (runs ? words.now({ name }) : name);
+  return (
+    <table>
+      <caption className="sr-only">{`${words.title}: ${of}`}</caption>
+      <thead>
+        <tr>
+          <th scope="col">{words.what}</th>
+          <th scope="col">{head(words.ours, !on)}</th>
+          <th scope="col">
+            {head(whose.size === 1 && first ? words.whose[first] : words.shipped, on)}
+          </th>
+        </tr>
+      </thead>
+      {(['this', 'others', 'nobody'] as const).map((who) => {
+        const flattering = rows.filter(({ original }) => original.flatters === who);
+        return (
+          flattering.length > 0 && (
+            <tbody key={who}>
+              <tr>
+                <th scope="rowgroup" colSpan={3}>
+                  {words.flatters[who]}
+                </th>
+              </tr>
+              {flattering.map(({ original, ours, shipped }) => (
+                <tr key={original.id}>
+                  <th scope="row">{words.names[original.id]}</th>
+                  <td>{ours}</td>
+                  <td>
+                    {shipped} {whose.size > 1 && <small>{words.whose[original.whose]}</small>}
+                    {original.sets === null && <small>{words.toldOnly}</small>}
+                  </td>
+                </tr>
+              ))}
+            </tbody>
+          )
+        );
+      })}
+    </table>
+  );
+}

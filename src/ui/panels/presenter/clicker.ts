@@ -1,0 +1,103 @@
+/**
+ * Handles a presentation remote's keys wherever the focus is: next, back, blank screen, restart and exit. Some
+ * remotes send arrow keys instead of PageUp and PageDown.
+ */
+import type { App } from '../../../store/state/app.ts';
+import { loadPresenterMessages } from '../../../i18n/load-presenter.ts';
+import type { ShellContext } from '../../base/context.ts';
+import { goBack, goOn } from './presenter-navigation.ts';
+
+type PresenterShell = Pick<ShellContext, 'app' | 'screen'>;
+
+const page = document.documentElement;
+
+const ON: ReadonlySet<string> = new Set(['PageDown', 'ArrowRight', 'ArrowDown']);
+const BACK: ReadonlySet<string> = new Set(['PageUp', 'ArrowLeft', 'ArrowUp']);
+
+/** Text inputs, in which keys are left alone. */
+const TYPES = 'input:not([type=radio], [type=checkbox]), textarea';
+/** Controls that use the arrow keys. They keep them only if focused by keyboard, not by a pointer. */
+const HAS_ARROWS = 'input, select, summary, [role=slider], [tabindex], [role=button]';
+
+/** Blanks or restores the screen. Simulated time is held while it is blank. */
+function setBlanked(app: App, blank: boolean): void {
+  page.toggleAttribute('data-blanked', blank);
+  app.actions.holdFor(blank);
+}
+
+/** Restarts the run and shows a notice with Undo, in case the presenter pressed the key by accident. */
+async function startAgain({ store, actions }: App): Promise<void> {
+  const { beat, lock, language } = store.getState();
+  actions.startAgain();
+  const { again } = await loadPresenterMessages(language);
+  // No Undo in the opening, which simply restarts, or in a locked run, which keeps its interventions.
+  const undo = beat === null && lock === 'none' ? ({ action: 'undo' } as const) : {};
+  store.setState({ notice: { key: 'told', parameters: { story: again }, ...undo } });
+}
+
+/** Scrolls the open panel or glossary entry, and closes it at the end. Returns false if none is open. */
+function scrollOpenDialog(
+  { app: { store, actions }, screen }: PresenterShell,
+  direction: 1 | -1,
+): boolean {
+  const entry = document.querySelector('.term-dialog');
+  const open = entry ?? document.querySelector('dialog[open]:not(.end-card)');
+  if (!open || (!entry && store.getState().panel === null)) return false;
+  const text = [open, ...open.querySelectorAll('.panel-inside')].find(
+    ({ scrollHeight, clientHeight }) => scrollHeight > clientHeight + 1,
+  );
+  const before = text?.scrollTop;
+  text?.scrollBy({ top: direction * text.clientHeight * 0.8, behavior: 'instant' });
+  if (text?.scrollTop !== before) return true;
+  if (entry) screen.setState({ term: null });
+  else actions.openPanel(null);
+  return true;
+}
+
+/** Listens for the remote's keys until the returned function is called. */
+export function listenToClicker(shell: PresenterShell, leave: () => void): () => void {
+  const { app, screen } = shell;
+  const { store } = app;
+  const isBlank = (): boolean => page.hasAttribute('data-blanked');
+  const keyActions: Readonly<Record<string, () => void>> = {
+    b: () => setBlanked(app, true),
+    r: () => void startAgain(app).catch(app.actions.cannotOpen),
+    Escape: leave,
+  };
+  const actionOf = (key: string): (() => void) | undefined => {
+    const { leader } = screen.getState();
+    if (ON.has(key)) return () => scrollOpenDialog(shell, 1) || (leader ? leader(1) : goOn(shell));
+    if (BACK.has(key))
+      return () => scrollOpenDialog(shell, -1) || (leader ? leader(-1) : goBack(shell));
+    return keyActions[key.length === 1 ? key.toLowerCase() : key];
+  };
+  const isTaken = ({ target, key }: KeyboardEvent): boolean => {
+    const on = (kinds: string): boolean => target instanceof Element && !!target.closest(kinds);
+    const { panel, singleKeys } = store.getState();
+    if (on(TYPES)) return true;
+    if (key.startsWith('Arrow')) return on(HAS_ARROWS) && !on('[data-pointed]');
+    if (key.startsWith('Page')) return false;
+    if (key === 'Escape') return screen.getState().drawing || panel !== null || on('.term-dialog');
+    return !singleKeys || on('dialog:not(.end-card)');
+  };
+  const onKeyDown = (event: KeyboardEvent): void => {
+    if (event.ctrlKey || event.metaKey || event.altKey || event.repeat) return;
+    const action = actionOf(event.key);
+    if (isBlank()) setBlanked(app, false);
+    else if (action && !isTaken(event)) action();
+    else return;
+    event.preventDefault();
+    event.stopPropagation();
+  };
+  const onPress = (): void => {
+    if (isBlank()) setBlanked(app, false);
+  };
+  // Capture phase, to run before the page's own shortcuts, some of which use the same keys.
+  addEventListener('keydown', onKeyDown, true);
+  addEventListener('pointerdown', onPress, true);
+  return () => {
+    removeEventListener('keydown', onKeyDown, true);
+    removeEventListener('pointerdown', onPress, true);
+    onPress();
+  };
+}

@@ -1,0 +1,155 @@
+/**
+ * The presenter's demo script: pay, compare modes, cut, pay on both sides, compare again, repair, then the
+ * opening. After that come the gallery's systems with their demos, and then the opening again.
+ */
+import { anyBroken } from '../../../store/run/fault-status.ts';
+import type { Mode } from '../../../engine/index.ts';
+import { BUILT_IN_SYSTEMS } from '../../../engine/internal.ts';
+import { OPENING_SECOND_MODE, MODES, currentMode } from '../../../store/run/main-service.ts';
+import { focusOf } from '../../../store/run/focus.ts';
+import type { State } from '../../../store/state/state.ts';
+import type { PresenterMessages } from '../../../i18n/load-presenter.ts';
+import { cutName, personName } from '../../../i18n/names.ts';
+import type { Texts } from '../../base/load-system.ts';
+import { offeredAmount, isReadOnlyClient } from '../../base/offered.ts';
+import { shownPhones } from '../../base/screen.ts';
+import type { ShellContext } from '../../base/context.ts';
+import type { Screen } from '../../base/screen.ts';
+import { show as showTry } from '../systems/show.ts';
+import { titleOf } from '../systems/use-said.ts';
+
+export type DemoStep =
+  | { readonly kind: 'pay'; readonly client: string; readonly amount: number }
+  | { readonly kind: 'look'; readonly client: string }
+  | { readonly kind: 'rule'; readonly mode: Mode }
+  | { readonly kind: 'cut'; readonly cut: State['scenario']['cuts'][number] }
+  | { readonly kind: 'repair' }
+  /** One of the current system's demos, by id. */
+  | { readonly kind: 'try'; readonly id: string }
+  | { readonly kind: 'system'; readonly name: string }
+  | { readonly kind: 'story' };
+
+/** A small first payment, which leaves enough in the wallet for the payments during the partition. */
+const FIRST_AMOUNT = 100;
+
+const systemOf = ({ scenario }: State) =>
+  BUILT_IN_SYSTEMS.findIndex((system) => system.scenario.name === scenario.name);
+
+/** The next system in the gallery, or the opening after the last system. */
+function afterThis(state: State): DemoStep {
+  const next = BUILT_IN_SYSTEMS[state.beat === null ? systemOf(state) + 1 : 0];
+  return next ? { kind: 'system', name: next.scenario.name } : { kind: 'story' };
+}
+
+/** The demo steps that remain in the current state, in order. */
+export function remainingDemoSteps(
+  { app, system }: Pick<ShellContext, 'app' | 'system'>,
+  screen: Screen,
+): readonly DemoStep[] {
+  const state = app.store.getState();
+  const { slice, scenario, run, lanes: comparedRuns, lock } = state;
+  const opening: DemoStep = { kind: 'story' };
+  if (lock !== 'none') return [opening];
+  if (state.beat !== null) return [afterThis(state)];
+  if (system)
+    return [
+      ...(system.record.tries ?? []).map(({ id }): DemoStep => ({ kind: 'try', id })),
+      afterThis(state),
+    ];
+  const isCut = slice.groups.length > 1;
+  const wasCut = run.interventions.some(({ kind }) => kind === 'cut');
+  const since = isCut ? (slice.cutSince ?? 0) : 0;
+  const asked = slice.operations.filter(({ byHand, invokedAt }) => byHand && invokedAt >= since);
+  const payments = asked.filter(({ op }) => op.f !== 'read');
+  const pays = shownPhones(screen, slice.phones).flatMap(({ client }, i): readonly DemoStep[] => {
+    const looks = isReadOnlyClient(app, client);
+    const done = (looks ? asked : payments).some(
+      (one) => scenario.clients[one.client]?.id === client,
+    );
+    if (done) return [];
+    if (looks) return [{ kind: 'look', client }];
+    const isMoney = focusOf(scenario).kept === 'rupees';
+    const amount = isCut || !isMoney ? offeredAmount(app, screen, client, i) : FIRST_AMOUNT;
+    return [{ kind: 'pay', client, amount }];
+  });
+  const broken: readonly DemoStep[] = anyBroken(slice) ? [{ kind: 'repair' }] : [];
+  // Switch to the other mode, except in a comparison, where both modes are already on screen.
+  const mode = MODES.find(
+    (each) => (currentMode(state) === OPENING_SECOND_MODE) !== (each === OPENING_SECOND_MODE),
+  );
+  const rule: readonly DemoStep[] =
+    comparedRuns.length > 0 || !mode ? [] : [{ kind: 'rule', mode }];
+  if (isCut) return [...pays, ...rule, ...broken, opening];
+  if (wasCut) return [...broken, opening];
+  const first = payments.length === 0 ? pays.slice(0, 1) : rule;
+  const cuts = scenario.cuts
+    .filter(({ oneWay }) => !oneWay)
+    .slice(0, 1)
+    .map((cut): DemoStep => ({ kind: 'cut', cut }));
+  return [...first, ...broken, ...cuts, opening];
+}
+
+/** The announcement shown before a demo step is performed. */
+export function demoStepText(
+  { words, system }: Pick<ShellContext, 'words' | 'system'>,
+  { next }: PresenterMessages,
+  texts: Texts,
+  step: DemoStep,
+): string {
+  switch (step.kind) {
+    case 'pay':
+      return next.pay({ who: personName(words, step.client), amount: step.amount });
+    case 'look':
+      return next.look({ who: personName(words, step.client) });
+    case 'rule':
+      return next.rule({ rule: words.rules[step.mode].term });
+    case 'cut':
+      return next.cut({ cut: cutName(words, step.cut.id) });
+    case 'try':
+      return next.try({ title: titleOf(system?.text, step.id) });
+    case 'system': {
+      const { name = step.name, about = '' } = texts[step.name]!;
+      return next.system({ name, about });
+    }
+    case 'repair':
+    case 'story':
+      return next[step.kind];
+  }
+}
+
+/** Performs a demo step with the normal user actions. After a cut or repair it resumes playing to show the effect. */
+export function performDemoStep(
+  shell: Pick<ShellContext, 'app' | 'screen' | 'system'>,
+  step: DemoStep,
+): void {
+  const { actions } = shell.app;
+  switch (step.kind) {
+    case 'pay':
+      actions.pay(step.client, step.amount);
+      return;
+    case 'look':
+      actions.check(step.client);
+      return;
+    case 'rule':
+      actions.setMode(step.mode);
+      return;
+    case 'cut':
+      actions.cut(step.cut.fibres, step.cut.where);
+      actions.play(true);
+      return;
+    case 'repair':
+      actions.repairAll();
+      actions.play(true);
+      return;
+    case 'try': {
+      const wanted = shell.system?.record.tries?.find(({ id }) => id === step.id);
+      if (wanted) showTry(shell, wanted);
+      return;
+    }
+    case 'system':
+      actions.openStage(step.name);
+      return;
+    case 'story':
+      actions.startOpening();
+  }
+}

@@ -1,0 +1,72 @@
+/**
+ * Presenter view: light theme, screen wake lock and remote control. It ends with its button, Back, leaving full
+ * screen, or Escape if full screen was refused.
+ */
+import * as back from '../../base/back.ts';
+import type { ShellContext } from '../../base/context.ts';
+import { listenToClicker } from './clicker.ts';
+import { watchRun } from './presenter-navigation.ts';
+import './presenter.css';
+import './presenter-column.css';
+import './presenter-narrow.css';
+import './presenter-latency.css';
+
+const page = document.documentElement;
+
+/** Keeps the screen awake while the page is visible. Does nothing if the browser refuses a wake lock. */
+function stayAwake(): () => void {
+  let lock: WakeLockSentinel | null = null;
+  let over = false;
+  const hold = async (): Promise<void> => {
+    if (document.visibilityState !== 'visible') return;
+    lock = (await navigator.wakeLock?.request('screen').catch(() => null)) ?? null;
+    if (over) void lock?.release();
+  };
+  void hold();
+  // The wake lock is released when the page is hidden, so request it again.
+  document.addEventListener('visibilitychange', hold);
+  return () => {
+    over = true;
+    document.removeEventListener('visibilitychange', hold);
+    void lock?.release();
+  };
+}
+
+/** Runs presenter view until it is left. `sound` is the sound setting to restore afterwards. */
+export function startPresenterView(
+  shell: Pick<ShellContext, 'app' | 'screen'>,
+  sound: boolean,
+): void {
+  const { app, screen } = shell;
+  if (page.hasAttribute('data-room')) return;
+  const leave = (): void => screen.setState({ room: false });
+  const onFullscreen = (): void => {
+    if (document.fullscreenElement === null) leave();
+  };
+  back.enterOverlay('room', { close: leave });
+  const undo = [
+    stayAwake(),
+    () => back.leaveOverlay('room'),
+    watchRun(shell),
+    listenToClicker(shell, leave),
+    () => page.removeEventListener('fullscreenchange', onFullscreen),
+  ];
+  page.addEventListener('fullscreenchange', onFullscreen);
+  // Force the light theme, because projectors render dark colours as grey.
+  page.dataset['theme'] = 'light';
+  page.setAttribute('data-room', '');
+  screen.setState({ room: true });
+  app.store.setState({ led: true });
+  // From the end card, restart the opening; anywhere else, continue from the current state.
+  if (app.store.getState().beat === 'end') app.actions.startOpening();
+  const unwatch = screen.subscribe(({ room }) => {
+    if (room) return;
+    unwatch();
+    for (const end of undo) end();
+    page.removeAttribute('data-room');
+    page.dataset['theme'] = app.store.getState().theme;
+    app.store.setState({ led: false });
+    if (!sound) app.actions.setSound(false);
+    if (document.fullscreenElement) void document.exitFullscreen();
+  });
+}

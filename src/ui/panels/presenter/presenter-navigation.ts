@@ -1,0 +1,144 @@
+/**
+ * Single-key navigation in presenter view: steps through the opening, then through the run's events. When no
+ * events remain, one press announces the next demo step and the following press performs it.
+ */
+import { createStore } from 'zustand/vanilla';
+import { wasCut } from '../../../store/run/fault-status.ts';
+import { isTuned, isVoted, currentMode } from '../../../store/run/main-service.ts';
+import type { Micros } from '../../../engine/index.ts';
+import type { State } from '../../../store/state/state.ts';
+import type { DailyPrice } from '../../../i18n/load-presenter.ts';
+import type { ShellContext } from '../../base/context.ts';
+import type { Screen } from '../../base/screen.ts';
+import { performDemoStep, remainingDemoSteps } from './demo-steps.ts';
+import type { DemoStep } from './demo-steps.ts';
+import { hurry } from '../systems/show.ts';
+
+type PresenterShell = Pick<ShellContext, 'app' | 'screen'>;
+
+interface PresenterState {
+  /** The system on screen. The key handler outlives the context in which it was made. */
+  readonly system?: ShellContext['system'];
+  /** True if the next demo step has been announced and is waiting for a press. */
+  readonly offered: boolean;
+  /**
+   * Demo steps already performed, keyed with the intervention count, so that a step with no effect is not offered
+   * again.
+   */
+  readonly shown: readonly string[];
+  /** Median write latency under the previous mode, without a partition. Null if no comparison was started. */
+  readonly took: { readonly voted: boolean; readonly micros: Micros } | null;
+}
+
+const INITIAL_STATE: PresenterState = { offered: false, shown: [], took: null };
+
+/** A module-level store, since there is only one presenter view. */
+export const presenterStore = createStore<PresenterState>(() => INITIAL_STATE);
+
+const nameOf = (step: DemoStep, { run }: State): string =>
+  step.kind === 'try'
+    ? `try ${step.id}`
+    : `${step.kind} ${'client' in step ? step.client : ''} ${run.interventions.length}`;
+
+export function nextDemoStep(
+  { app }: PresenterShell,
+  screen: Screen,
+  { shown, system }: PresenterState,
+): DemoStep {
+  const steps = remainingDemoSteps({ app, system }, screen);
+  const state = app.store.getState();
+  return steps.find((step) => !shown.includes(nameOf(step, state))) ?? steps.at(-1)!;
+}
+
+/** The write latency under CP and under AP, if both are known and the run has had no partition. */
+export function priceOf(state: State, { took }: PresenterState): DailyPrice | null {
+  const now = state.slice.meters.latency.write.p50;
+  const voted = isVoted(currentMode(state));
+  // The caption compares only CP with AP, so skip the tunable mode.
+  if (isTuned(currentMode(state))) return null;
+  // An identical latency means that the previous run is still on screen.
+  if (took === null || now === null || took.voted === voted || took.micros === now) return null;
+  return voted
+    ? { right: now, quick: took.micros, wasCut: false }
+    : { right: took.micros, quick: now, wasCut: false };
+}
+
+/** The median write latency so far. Null if there were no writes or the run had a cut. */
+const uncutWriteLatency = (state: State): Micros | null =>
+  wasCut(state) ? null : state.slice.meters.latency.write.p50;
+
+function showNext(shell: PresenterShell): void {
+  const { app, screen } = shell;
+  const state = app.store.getState();
+  const step = nextDemoStep(shell, screen.getState(), presenterStore.getState());
+  const micros = step.kind === 'rule' ? uncutWriteLatency(state) : null;
+  presenterStore.setState(({ shown }) => ({
+    offered: false,
+    // A new system has its own demo steps, so reset the list.
+    shown: step.kind === 'system' ? [] : [...shown, nameOf(step, state)],
+    took: micros === null ? null : { voted: isVoted(currentMode(state)), micros },
+  }));
+  performDemoStep({ ...shell, system: presenterStore.getState().system }, step);
+}
+
+/** True if background clients run forever, so that stepping to the next reply is pointless. */
+const isEndless = ({ scenario }: State): boolean =>
+  scenario.clients.some(({ workload }) => workload !== undefined);
+
+export function goOn(shell: PresenterShell): void {
+  const { store, actions } = shell.app;
+  const state = store.getState();
+  const isAnnounced = presenterStore.getState().offered && shell.screen.getState().told !== null;
+  if (state.beat !== null) {
+    if (state.asked !== 'doors') actions.proceed();
+    // At the end of the opening, an extra press only announces the next step and keeps the last screen visible.
+    else if (isAnnounced) showNext(shell);
+    else presenterStore.setState({ offered: true });
+    return;
+  }
+  if (state.moment !== null) {
+    actions.leaveMoment();
+    return;
+  }
+  // If a demo is playing, advance it instead of starting another step.
+  if (hurry(shell.app)) return;
+  // Perform a step only after its announcement is visible; on a slow connection the text may still be loading.
+  if (isAnnounced) {
+    showNext(shell);
+    return;
+  }
+  presenterStore.setState({ took: null });
+  // Pause at each step, so that its caption can be read.
+  actions.play(false);
+  if (isEndless(state)) presenterStore.setState({ offered: true });
+  else actions.travel({ kind: 'step', by: 'told', direction: 1 });
+}
+
+export function goBack({ app: { store, actions } }: PresenterShell): void {
+  presenterStore.setState({ offered: false, took: null });
+  if (store.getState().beat !== null) {
+    actions.undo();
+    return;
+  }
+  actions.play(false);
+  actions.travel({ kind: 'step', by: 'told', direction: -1 });
+}
+
+/** Keeps the presenter state in sync with the run. Returns the unsubscribe function. */
+export function watchRun({ app: { store, actions }, screen }: PresenterShell): () => void {
+  presenterStore.setState(INITIAL_STATE);
+  return store.subscribe((now, before) => {
+    const stepped = now.travels?.stepped;
+    if (stepped && stepped !== before.travels?.stepped) {
+      const isEnd = stepped.at === null && stepped.direction > 0;
+      presenterStore.setState({ offered: isEnd });
+      // Close the panel, which would cover the announcement.
+      if (isEnd && now.panel !== null) actions.openPanel(null);
+    }
+    if (now.playing && !before.playing) presenterStore.setState({ offered: false });
+    // After an undo or restart, offer all steps again, unless a playing demo rewound the run itself.
+    const isShown = screen.getState().showing?.over === false;
+    if (now.run.interventions.length < before.run.interventions.length && !isShown)
+      presenterStore.setState({ shown: [] });
+  });
+}

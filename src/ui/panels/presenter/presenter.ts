@@ -1,0 +1,52 @@
+/** Entry points to presenter view. Its code is lazy-loaded, since only presenters need it. */
+import type { ShellContext } from '../../base/context.ts';
+
+type PresenterShell = Pick<ShellContext, 'app' | 'screen'>;
+
+/** Enters presenter view, then calls `entered`. */
+export function enterPresenterView(shell: PresenterShell, entered?: () => void): void {
+  const { actions, store } = shell.app;
+  const { sound } = store.getState();
+  actions.setSound(true);
+  // Must be requested during a user gesture. Some browsers refuse it in frames; presenter view works regardless.
+  document.documentElement.requestFullscreen?.().catch(() => undefined);
+  import('./present.ts').then(({ startPresenterView }) => {
+    startPresenterView(shell, sound);
+    entered?.();
+  }, actions.cannotOpen);
+}
+
+/** True if PageDown would scroll this element. */
+const scrolls = (element: Element): boolean =>
+  element.scrollHeight > element.clientHeight &&
+  (element === document.documentElement || /auto|scroll/.test(getComputedStyle(element).overflowY));
+
+/**
+ * True if the target or an ancestor scrolls. With no focused element, starts from `.stage`, which scrolls on small
+ * screens.
+ */
+function isScrollable(target: EventTarget | null): boolean {
+  const from = target instanceof Element && target !== document.body ? target : null;
+  for (let at = from ?? document.querySelector('.stage'); at; at = at.parentElement) {
+    if (scrolls(at)) return true;
+  }
+  return false;
+}
+
+/**
+ * Enters presenter view on PageDown, so that a remote alone can start it. Not if the key has another use: on the
+ * timeline, in scrollable content or when embedded. Returns the unsubscribe function.
+ */
+export function enterPresenterOnPageDown(shell: PresenterShell): () => void {
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const { key, target } = event;
+    if (key !== 'PageDown' || event.defaultPrevented) return;
+    if (event.ctrlKey || event.metaKey || event.altKey || event.shiftKey) return;
+    if (shell.screen.getState().room || shell.app.store.getState().embedded) return;
+    const typed = 'input, textarea, select, dialog:not(.end-card)';
+    if (target instanceof Element && target.closest(typed)) return;
+    if (!isScrollable(target)) enterPresenterView(shell);
+  };
+  addEventListener('keydown', onKeyDown);
+  return () => removeEventListener('keydown', onKeyDown);
+}

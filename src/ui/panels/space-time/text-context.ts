@@ -1,0 +1,56 @@
+/** Display names of endpoints, operations and versions for the space-time diagram's text. */
+import type { OperationRecord } from '../../../engine/index.ts';
+import { list } from '../../../i18n/format.ts';
+import type { SpaceTimeMessages } from '../../../i18n/load-space-time.ts';
+import { personName, placeName, shortPlaceName } from '../../../i18n/names.ts';
+import { operationName } from '../../text/parts.ts';
+import type { TextContext as Feed } from '../../text/parts.ts';
+
+export interface DiagramTextContext extends Feed {
+  readonly says: SpaceTimeMessages;
+}
+
+/** Returns an endpoint's display name. `end` is a replica slot, or -(c + 1) for client c. */
+export function endName({ words, scenario, places }: DiagramTextContext, end: number): string {
+  if (end >= 0) return places.nameOf(places.hostAt(end));
+  return personName(words, scenario.clients[-1 - end]?.id ?? '');
+}
+
+/** Like `endName`, but abbreviated for narrow layouts. */
+export function shortEndName(context: DiagramTextContext, end: number): string {
+  if (end < 0) return endName(context, end);
+  const { words, scenario, places } = context;
+  const host = places.hostAt(end);
+  const site = scenario.hosts.find(({ id }) => id === host)?.site ?? '';
+  // If a site has several replicas, each keeps its own full name.
+  return endName(context, end) === placeName(words, site)
+    ? shortPlaceName(words, site)
+    : endName(context, end);
+}
+
+export type OperationsById = ReadonlyMap<number, OperationRecord>;
+
+export const byId = (operations: readonly OperationRecord[]): OperationsById =>
+  new Map(operations.map((record) => [record.id, record]));
+
+/** Names an operation or the version it wrote. Background and expired operations get a generic name. */
+export function operationNameById(
+  context: DiagramTextContext,
+  operations: OperationsById,
+  id: number,
+): string {
+  const record = operations.get(id);
+  if (record) return operationName(context, record);
+  const { whose } = context.inside.feed;
+  return id === 0 ? whose.initial : whose.unnamed;
+}
+
+/** Names several operations as a list, without duplicates. */
+export function operationNamesByIds(
+  context: DiagramTextContext,
+  operations: OperationsById,
+  ids: readonly number[],
+): string {
+  const names = [...new Set(ids.map((id) => operationNameById(context, operations, id)))];
+  return names.length === 0 ? context.says.says.nothing : list(names, context.words.and);
+}

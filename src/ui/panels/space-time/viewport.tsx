@@ -1,0 +1,209 @@
+/** The interactive space-time diagram: handles gestures, keyboard selection and following the run. */
+import { useLayoutEffect, useMemo, useRef, useState } from 'react';
+import type { RefObject } from 'react';
+import { useShallow } from 'zustand/shallow';
+import { shownUntil } from '../../../store/jobs/diagram-store.ts';
+import type {
+  DiagramSelection,
+  DiagramStore,
+  DiagramStoreState,
+  Diagram,
+} from '../../../store/jobs/diagram-store.ts';
+import { bandsOf } from '../charts/bands.ts';
+import { useApp, useShell } from '../../base/context.ts';
+import { ConflictCaptions } from './conflict-parts.tsx';
+import { diagramConflicts } from './conflicts.ts';
+import { Hover } from './hover.tsx';
+import { lifelinesOf } from './lifelines.ts';
+import {
+  selectionKey,
+  markAt,
+  markText,
+  diagramMarks,
+  diagramRowNames,
+  layoutDiagram,
+} from './marks.ts';
+import type { DiagramMark, DiagramLayout, DiagramSize } from './marks.ts';
+import { DiagramSvg } from './diagram-svg.tsx';
+import type { FaultStrip } from './diagram-svg.tsx';
+import type { DiagramTextContext } from './text-context.ts';
+import { useGestures } from './use-gestures.ts';
+import { zoomDiagramWindow } from './zoom.ts';
+
+/** Fault kinds drawn as strips at the top, because they belong to no row or gap between rows. */
+const ON_TOP = ['blocked', 'held', 'storm', 'slow', 'skew'] as const;
+
+/** Hit radius around a mark in pixels, by pointer type. */
+const REACH = { fine: 14, coarse: 26 } as const;
+
+/** `weave` is the diagram's store; `woven` is the diagram currently shown. */
+export function DiagramViewport(props: {
+  readonly tongue: DiagramTextContext;
+  readonly weave: DiagramStore;
+  readonly woven: Diagram;
+  readonly wide: boolean;
+}) {
+  const { tongue: context, weave: diagramStore, woven: diagram } = props;
+  const { says: text } = context;
+  const place = useRef<HTMLDivElement>(null);
+  const size = useDiagramSize(place, props.wide);
+  const [run, violations] = useApp(useShallow((state) => [state.run, state.slice.violations]));
+  // Clamp the playhead to the diagram's end, which counts as the current time during playback.
+  const playhead = useApp((state) =>
+    state.playhead < diagram.sight.until ? state.playhead : diagram.sight.until,
+  );
+  const { scenario } = context;
+  const clashes = useMemo(() => diagramConflicts(violations, diagram), [violations, diagram]);
+  const { picture, faults } = useMemo(() => {
+    const interventions = [...scenario.timeline, ...run.interventions];
+    const { until, people } = diagram.sight;
+    const span = { from: diagram.stretches[0]?.from ?? 0, to: until };
+    const lines = lifelinesOf(scenario, interventions, people, span);
+    const bands = bandsOf(scenario, run, until).filter(({ to }) => to >= span.from);
+    const onTop = ON_TOP.flatMap((kind): FaultStrip[] => {
+      const spans = bands.filter((band) => band.kind === kind);
+      return spans.length === 0 ? [] : [{ name: text.faults[kind], spans }];
+    });
+    const names = diagramRowNames(context, lines, size.width);
+    const beside = { lanes: onTop.length, clashes: clashes.length };
+    return { picture: layoutDiagram(diagram, lines, names, size, beside), faults: onTop };
+  }, [scenario, run, diagram, size, context, text, clashes.length]);
+  const marks = useMemo(() => diagramMarks(context, diagram), [context, diagram]);
+  useGlide(place, picture);
+  const { onZoom, onDrag } = useDiagramPanZoom(diagramStore, picture);
+  const choose = (chosen: DiagramSelection | null): void => diagramStore.set({ chosen });
+  useGestures(place, {
+    onPress: (x, y, coarse) => choose(markAt(picture, x, y, coarse ? REACH.coarse : REACH.fine)),
+    onDrag,
+    onZoom,
+  });
+  return (
+    <div className="st-stage">
+      <div className="st-place" ref={place} style={{ height: picture.rows.height }}>
+        <DiagramSvg
+          picture={picture}
+          tongue={context}
+          faults={faults}
+          playhead={playhead}
+          clashes={clashes}
+        />
+        <Hover place={place} picture={picture} marks={marks} />
+      </div>
+      <MarkSlider tongue={context} woven={diagram} marks={marks} onChoose={choose} />
+      <ConflictCaptions tongue={context} clashes={clashes} />
+    </div>
+  );
+}
+
+/** Range input that steps through the marks by keyboard and announces the selected one. */
+function MarkSlider({
+  tongue: context,
+  woven: diagram,
+  marks,
+  onChoose,
+}: {
+  readonly tongue: DiagramTextContext;
+  readonly woven: Diagram;
+  readonly marks: readonly DiagramMark[];
+  readonly onChoose: (chosen: DiagramSelection) => void;
+}) {
+  const now = diagram.sight.chosen && selectionKey(diagram.sight.chosen);
+  const at = marks.findIndex(({ chosen }) => selectionKey(chosen) === now);
+  const last = Math.max(0, marks.length - 1);
+  const mark = marks[at];
+  return (
+    <input
+      type="range"
+      className="st-steps"
+      min={0}
+      max={last}
+      value={at < 0 ? last : at}
+      aria-label={context.says.label}
+      aria-valuetext={mark ? markText(mark) : context.says.marks({ n: marks.length })}
+      disabled={marks.length === 0}
+      onChange={(event) => {
+        const next = marks[Number(event.target.value)];
+        if (next) onChoose(next.chosen);
+      }}
+    />
+  );
+}
+
+/** Returns the pan and zoom handlers shared by gestures and buttons. */
+export function useDiagramPanZoom(diagramStore: DiagramStore, picture: DiagramLayout | null) {
+  const { app } = useShell();
+  const setEnd = (end: number): void => {
+    const last = shownUntil(app.store.getState());
+    diagramStore.set({ end: end >= last ? null : Math.max(0, Math.round(end)) });
+  };
+  return {
+    onZoom: (by: number): void =>
+      diagramStore.set(
+        zoomDiagramWindow(diagramStore.store.getState(), by, shownUntil(app.store.getState())),
+      ),
+    /** Pans the diagram `by` pixels to the right. */
+    onDrag: (by: number): void => {
+      if (!picture) return;
+      const { scale, woven: diagram } = picture;
+      const { sight } = diagram;
+      const { end }: DiagramStoreState = diagramStore.store.getState();
+      // Several drag events may arrive before the next diagram does.
+      const ahead = end === null ? 0 : end - sight.until;
+      const perPixel = sight.span / (scale.right - scale.left);
+      const from = ahead > 0 ? scale.right + ahead / perPixel : scale.x(sight.until + ahead);
+      const to = from - by;
+      const beyond = Math.max(0, to - scale.right) * perPixel;
+      setEnd(beyond > 0 ? sight.until + beyond : scale.time(to));
+    },
+  };
+}
+
+const PHONE: DiagramSize = { width: 340, height: 0, letter: 13 };
+/** Height of the enlarged diagram, as a fraction of the window height. */
+const ENLARGED_HEIGHT = 0.6;
+
+function useDiagramSize(place: RefObject<HTMLElement | null>, wide: boolean): DiagramSize {
+  const [size, setRoom] = useState(PHONE);
+  useLayoutEffect(() => {
+    const element = place.current;
+    if (!element) return undefined;
+    const measure = (): void => {
+      const width = Math.floor(element.clientWidth);
+      const letter = Number.parseFloat(getComputedStyle(element).fontSize);
+      if (width < 1 || !Number.isFinite(letter)) return;
+      const height = wide ? Math.floor(window.innerHeight * ENLARGED_HEIGHT) : 0;
+      setRoom((before) =>
+        before.width === width && before.letter === letter && before.height === height
+          ? before
+          : { width, height, letter },
+      );
+    };
+    measure();
+    const observer = new ResizeObserver(measure);
+    observer.observe(element);
+    return () => observer.disconnect();
+  }, [place, wide]);
+  return size;
+}
+
+/** Duration of the scroll animation between diagram updates, which arrive five times a second. */
+const GLIDE_MS = 200;
+
+function useGlide(place: RefObject<HTMLElement | null>, picture: DiagramLayout): void {
+  const before = useRef(picture);
+  useLayoutEffect(() => {
+    const { scale, woven: diagram } = before.current;
+    before.current = picture;
+    const { until, span } = diagram.sight;
+    const now = picture.woven.sight;
+    const still = matchMedia('(prefers-reduced-motion: reduce)').matches;
+    if (still || now.span !== span || now.until <= until || scale.right !== picture.scale.right)
+      return;
+    const by = scale.x(until) - picture.scale.x(until);
+    // Do not animate a jump of more than half the plot width.
+    if (by <= 0 || by > (scale.right - scale.left) / 2) return;
+    for (const group of place.current?.querySelectorAll('.st-glides') ?? []) {
+      group.animate?.([{ transform: `translateX(${by}px)` }, { transform: 'none' }], GLIDE_MS);
+    }
+  }, [place, picture]);
+}

@@ -1,0 +1,36 @@
+/** Draws fault intervals as hatched bands on the timeline. */
+import { useMemo } from 'react';
+import { useShallow } from 'zustand/shallow';
+import type { TimeMessages } from '../../../i18n/load-time.ts';
+import { bandsOf } from '../charts/bands.ts';
+import type { Band } from '../charts/bands.ts';
+import { useApp } from '../../base/context.ts';
+import type { Scale } from './scale.ts';
+
+export function useBands(): readonly Band[] {
+  const [scenario, run, frontier] = useApp(
+    useShallow((state) => [state.scenario, state.run, state.frontier]),
+  );
+  return useMemo(() => bandsOf(scenario, run, frontier), [scenario, run, frontier]);
+}
+
+export function Bands({
+  bands,
+  scale,
+  says: text,
+}: {
+  readonly bands: readonly Band[];
+  readonly scale: Scale;
+  /** Supplies the band labels. If omitted, the bands are unlabelled. */
+  readonly says?: TimeMessages;
+}) {
+  return bands.map(({ kind, from, to }) => (
+    <span
+      key={`${kind}${from}`}
+      className="time-band"
+      style={{ left: `${scale.x(from)}%`, width: `${scale.x(to) - scale.x(from)}%` }}
+    >
+      {text && <span>{text.bands[kind]}</span>}
+    </span>
+  ));
+}

@@ -1,0 +1,226 @@
+/**
+ * Draws the branches of a run as a tree, with the current branch on top. Each branch can be reopened, named, or
+ * compared with the current one.
+ */
+import { useState } from 'react';
+import type { FormEvent } from 'react';
+import type { Micros } from '../../../engine/index.ts';
+import type { BranchNode } from '../../../store/run/branch-tree.ts';
+import { useActions, useApp } from '../../base/context.ts';
+import { useTimelineText } from '../../text/time-kit.ts';
+import { branchDisplayNames } from '../../text/time-phrases.ts';
+import type { Scale } from './scale.ts';
+
+/** Only this many of the newest branches are drawn, to keep the tree readable. */
+const MAX_BRANCHES = 7;
+/** Row height in SVG units. A branch's line runs through the middle of its row. */
+const ROW = 100;
+const NAME_LENGTH = 60;
+
+export function BranchTree({
+  futures,
+  scale,
+}: {
+  readonly futures: readonly BranchNode[];
+  readonly scale: Scale;
+}) {
+  const context = useTimelineText();
+  const { says: strings } = context;
+  const run = useApp((state) => state.run);
+  const names = branchDisplayNames(context, run, futures);
+  const shown = futures.slice(0, MAX_BRANCHES);
+  return (
+    <section aria-labelledby="time-futures">
+      <h3 id="time-futures">{strings.futures}</h3>
+      {futures.length < 2 && <p className="second">{strings.onlyOne}</p>}
+      <Tree futures={shown} scale={scale} />
+      <ol className="plain-list time-futures">
+        {shown.map((future, i) => (
+          <BranchRow key={future.number} future={future} name={names[i]!} />
+        ))}
+      </ol>
+      {futures.length > MAX_BRANCHES && (
+        <p className="second">{strings.older({ n: futures.length - MAX_BRANCHES })}</p>
+      )}
+    </section>
+  );
+}
+
+function Tree({
+  futures,
+  scale,
+}: {
+  readonly futures: readonly BranchNode[];
+  readonly scale: Scale;
+}) {
+  const x = (at: Micros): number => scale.x(at) * 10;
+  const y = (row: number): number => (row + 0.5) * ROW;
+  const rows = futures.map(({ leaves, until, onScreen, number }, row) => {
+    const from = leaves ? x(leaves.at) : 0;
+    return { leaves, onScreen, number, from, row, end: Math.max(x(until), from + 24) };
+  });
+  return (
+    <div className="time-tree" aria-hidden="true" style={{ '--rows': futures.length } as object}>
+      <svg viewBox={`0 0 1000 ${futures.length * ROW}`} preserveAspectRatio="none">
+        {rows
+          .map(({ leaves, onScreen, from, end, row }) => (
+            <path
+              key={row}
+              data-on-screen={onScreen ? '' : undefined}
+              d={
+                leaves
+                  ? `M${from} ${y(leaves.row)}V${y(row) - 40}Q${from} ${y(row)} ${from + 14} ${y(row)}H${end}`
+                  : `M0 ${y(row)}H${end}`
+              }
+            />
+          ))
+          // Draw the current branch last, over the branches that fork from it.
+          .toReversed()}
+      </svg>
+      {rows.map(({ end, row, onScreen, number }) => (
+        <Badge
+          key={row}
+          number={number}
+          onScreen={onScreen}
+          at={{ left: `min(${end / 10}%, 100% - 0.7rem)`, top: `calc(var(--row) * ${row + 0.5})` }}
+        />
+      ))}
+    </div>
+  );
+}
+
+/** A branch's number, shown at the end of its line and before its name. */
+function Badge(props: {
+  readonly number: number;
+  readonly onScreen: boolean;
+  readonly at?: { readonly left: string; readonly top: string };
+}) {
+  const { number, onScreen, at } = props;
+  return (
+    <i
+      className="time-badge"
+      aria-hidden="true"
+      data-on-screen={onScreen ? '' : undefined}
+      style={at}
+    >
+      {number}
+    </i>
+  );
+}
+
+function BranchRow({ future, name }: { readonly future: BranchNode; readonly name: string }) {
+  const { says: strings } = useTimelineText();
+  const { travel } = useActions();
+  const [naming, setNaming] = useState(false);
+  const { number, branches, leaves, onScreen } = future;
+  const branch = branches[0] ?? null;
+  if (naming) {
+    return (
+      <li>
+        <RenameForm
+          name={future.name ?? ''}
+          onDone={(given) => {
+            if (given !== null) travel({ kind: 'name', branch, name: given });
+            setNaming(false);
+          }}
+        />
+      </li>
+    );
+  }
+  return (
+    <li aria-current={onScreen ? 'true' : undefined}>
+      <Badge number={number} onScreen={onScreen} />
+      <span className="time-name">
+        <b>{name}</b>
+        {leaves && (
+          <small>
+            {leaves.at > 0 ? strings.leftAt({ at: leaves.at }) : strings.otherFromStart}
+          </small>
+        )}
+        {onScreen && future.name !== null && <small>{strings.onScreen}</small>}
+      </span>
+      <span className="time-deeds">
+        {!onScreen && branch !== null && (
+          <BranchButtons future={future} branch={branch} name={name} />
+        )}
+        <button
+          type="button"
+          className="link"
+          aria-label={strings.renameNamed({ name })}
+          onClick={() => setNaming(true)}
+        >
+          {strings.rename}
+        </button>
+      </span>
+    </li>
+  );
+}
+
+/** Open and compare buttons for a branch other than the current one. */
+function BranchButtons(props: {
+  readonly future: BranchNode;
+  readonly branch: number;
+  readonly name: string;
+}) {
+  const { future, branch, name } = props;
+  const { says: strings } = useTimelineText();
+  const { travel } = useActions();
+  const held = useApp(({ travels }) => future.branches.includes(travels?.beside ?? -1));
+  return (
+    <>
+      <button
+        type="button"
+        className="link"
+        aria-label={strings.showNamed({ name })}
+        onClick={() => travel({ kind: 'open', branch })}
+      >
+        {strings.show}
+      </button>
+      <button
+        type="button"
+        className="link"
+        aria-label={held ? strings.comparison.endNamed({ name }) : strings.compareNamed({ name })}
+        onClick={() => travel({ kind: 'compare', branch: held ? null : branch })}
+      >
+        {held ? strings.comparison.endShort : strings.compare}
+      </button>
+    </>
+  );
+}
+
+function RenameForm({
+  name,
+  onDone,
+}: {
+  readonly name: string;
+  /** Called with the new name, or null if renaming was cancelled. */
+  readonly onDone: (name: string | null) => void;
+}) {
+  const { says: strings } = useTimelineText();
+  const [text, setText] = useState(name);
+  const keep = (event: FormEvent) => {
+    event.preventDefault();
+    onDone(text);
+  };
+  return (
+    <form className="time-naming" onSubmit={keep}>
+      <input
+        // The user just clicked "rename", so moving focus here is expected.
+        // oxlint-disable-next-line jsx-a11y/no-autofocus
+        autoFocus
+        aria-label={strings.nameOf}
+        value={text}
+        maxLength={NAME_LENGTH}
+        onChange={(event) => setText(event.target.value)}
+        onKeyDown={(event) => {
+          if (event.key !== 'Escape') return;
+          event.stopPropagation();
+          onDone(null);
+        }}
+      />
+      <button type="submit" className="button">
+        {strings.keep}
+      </button>
+    </form>
+  );
+}

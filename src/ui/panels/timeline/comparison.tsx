@@ -1,0 +1,137 @@
+/** Describes how the current run differs from another branch at the same simulated time. */
+import { useState } from 'react';
+import type { Comparison, OperationDifference } from '../../../store/state/state.ts';
+import type { BranchNode } from '../../../store/run/branch-tree.ts';
+import { exactMoment } from '../../../i18n/format.ts';
+import { personName } from '../../../i18n/names.ts';
+import { amountAsked } from '../../text/phone-text.ts';
+import { useActions, useApp } from '../../base/context.ts';
+import { SORTS, sorted } from './differing.ts';
+import { useTimelineText } from '../../text/time-kit.ts';
+import { branchDisplayName } from '../../text/time-phrases.ts';
+
+/** Operations listed per category at first, and how many are added by each click on "more". */
+const MOST = 6;
+const MORE = 50;
+
+export function BranchComparison({ futures }: { readonly futures: readonly BranchNode[] }) {
+  const context = useTimelineText();
+  const { travel, compare, openPanel } = useActions();
+  const run = useApp((state) => state.run);
+  const travels = useApp((state) => state.travels);
+  const beside = travels?.beside ?? null;
+  const otherBranch = futures.find(
+    ({ branches, onScreen }) => beside !== null && branches.includes(beside) && !onScreen,
+  );
+  if (!travels || !otherBranch) return null;
+  const { comparison } = context.says;
+  const { number } = otherBranch;
+  const showBoth = () => {
+    openPanel(null);
+    compare([{ run: otherBranch.run, parked: [] }]);
+  };
+  return (
+    <section className="time-compared" aria-labelledby="time-compared" aria-live="polite">
+      <h3 id="time-compared">{comparison.title({ number })}</h3>
+      <p className="second">{branchDisplayName(context, run, otherBranch)}</p>
+      {travels.comparison ? (
+        <ComparisonResult key={number} found={travels.comparison} number={number} />
+      ) : (
+        <p className="second">{comparison.working}</p>
+      )}
+      <div className="panel-buttons">
+        <button type="button" className="button quiet" onClick={showBoth}>
+          {comparison.both}
+        </button>
+        <button
+          type="button"
+          className="button quiet"
+          onClick={() => travel({ kind: 'compare', branch: null })}
+        >
+          {comparison.end}
+        </button>
+      </div>
+    </section>
+  );
+}
+
+/** Ref callback that scrolls the comparison, with its heading, into view when the result arrives. */
+const scrollIntoView = (place: HTMLElement | null): void =>
+  place?.closest('section')?.scrollIntoView?.({ block: 'nearest' });
+
+function ComparisonResult({
+  found,
+  number,
+}: {
+  readonly found: Comparison;
+  readonly number: number;
+}) {
+  const { comparison } = useTimelineText().says;
+  const sorts = sorted(found.operations);
+  const [here, there] = [found.here.contradictions, found.there.contradictions];
+  const apart = divergedIn(found);
+  return (
+    <div ref={scrollIntoView}>
+      {apart && <p>{comparison.apart[apart]({ number })}</p>}
+      {Object.values(sorts).flat().length === 0 && <p className="panel-lead">{comparison.same}</p>}
+      {SORTS.map(
+        (sort) =>
+          sorts[sort].length > 0 && (
+            <div key={sort} className={`time-sort time-${sort}`}>
+              <p className="panel-lead">
+                {comparison.sorts[sort]({ number, n: sorts[sort].length })}
+              </p>
+              <Operations list={sorts[sort]} />
+            </div>
+          ),
+      )}
+      {here + there > 0 && <p>{comparison.contradictions({ here, there })}</p>}
+      <p className="second">{comparison.at({ at: found.time })}</p>
+    </div>
+  );
+}
+
+/**
+ * Returns which of the two runs still has diverged replicas. Such a run may yet lose writes, so its list of losses
+ * so far understates them.
+ */
+function divergedIn({ here, there }: Comparison): 'here' | 'there' | 'both' | null {
+  if (here.apart) return there.apart ? 'both' : 'here';
+  return there.apart ? 'there' : null;
+}
+
+function Operations({ list }: { readonly list: readonly OperationDifference[] }) {
+  const { says: text, feed } = useTimelineText();
+  const { comparison } = text;
+  const { fate } = comparison;
+  const [most, setMost] = useState(MOST);
+  return (
+    <ul className="plain-list">
+      {list.slice(0, most).map(({ here, there, fates }) => {
+        const record = (here ?? there)!;
+        const who = personName(feed.words, feed.scenario.clients[record.client]?.id ?? '');
+        const what =
+          record.op.f === 'read'
+            ? comparison.check({ who })
+            : comparison.pay({ who, amount: amountAsked(record) });
+        return (
+          <li key={`${record.client} ${record.invokedAt}`}>
+            <span>
+              <b>{what}</b> <small>{exactMoment(record.invokedAt)}</small>
+            </span>
+            <span>
+              {comparison.here}: {fate[fates[0]]} · {comparison.there}: <b>{fate[fates[1]]}</b>
+            </span>
+          </li>
+        );
+      })}
+      {list.length > most && (
+        <li>
+          <button type="button" className="link" onClick={() => setMost(most + MORE)}>
+            {comparison.more({ n: list.length - most })}
+          </button>
+        </li>
+      )}
+    </ul>
+  );
+}

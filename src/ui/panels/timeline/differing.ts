@@ -1,0 +1,69 @@
+/** Groups the operations whose outcomes differ between two runs by their effect on the client. */
+import type { OperationDifference, ComparedOutcome } from '../../../store/state/state.ts';
+
+/**
+ * A payment's outcome in the other run, relative to this run:
+ * - survives: lost here, ok there
+ * - succeeds: declined or failed here, ok there
+ * - fails: ok here, declined or failed there
+ * - vanishes: ok here, acknowledged and then lost there
+ * - other: everything else
+ */
+export const SORTS = ['survives', 'succeeds', 'fails', 'vanishes', 'other'] as const;
+export type Sort = (typeof SORTS)[number];
+export type Sorted = Readonly<Record<Sort, readonly OperationDifference[]>>;
+
+const recordOf = ({ here, there }: OperationDifference) => (here ?? there)!;
+
+function isSameRequest(a: OperationDifference, b: OperationDifference): boolean {
+  const [one, other] = [recordOf(a), recordOf(b)];
+  return (
+    one.client === other.client &&
+    one.service === other.service &&
+    JSON.stringify(one.op) === JSON.stringify(other.op)
+  );
+}
+
+/**
+ * Pairs each operation that occurs only in this run with the identical request nearest in time that occurs only in
+ * the other run: to the client they are one payment. Drops pairs with equal outcomes.
+ */
+export function paired(operations: readonly OperationDifference[]): readonly OperationDifference[] {
+  const left = operations.filter(({ here }) => here === null);
+  const pairs = operations.flatMap((one): readonly OperationDifference[] => {
+    if (one.here === null) return [];
+    if (one.there !== null) return [one];
+    const distance = (other: OperationDifference): number =>
+      Math.abs(recordOf(other).invokedAt - recordOf(one).invokedAt);
+    const [nearest] = left
+      .filter((other) => isSameRequest(one, other))
+      .toSorted((a, b) => distance(a) - distance(b));
+    if (!nearest) return [one];
+    left.splice(left.indexOf(nearest), 1);
+    const fates = [one.fates[0], nearest.fates[1]] as const;
+    return fates[0] === fates[1] ? [] : [{ here: one.here, there: nearest.there, fates }];
+  });
+  return [...pairs, ...left].toSorted((a, b) => recordOf(a).invokedAt - recordOf(b).invokedAt);
+}
+
+/** Outcomes that definitely had no effect. An unanswered operation may have taken effect. */
+const NOT_DONE: ReadonlySet<ComparedOutcome> = new Set(['declined', 'failed']);
+
+function sortOf(one: OperationDifference): Sort {
+  const [here, there] = one.fates;
+  if (recordOf(one).op.f === 'read') return 'other';
+  if (there === 'ok' && here === 'lost') return 'survives';
+  if (there === 'ok' && NOT_DONE.has(here)) return 'succeeds';
+  if (here === 'ok' && NOT_DONE.has(there)) return 'fails';
+  if (here === 'ok' && there === 'lost') return 'vanishes';
+  return 'other';
+}
+
+export function sorted(operations: readonly OperationDifference[]): Sorted {
+  const sorts = Object.fromEntries(SORTS.map((sort) => [sort, []])) as unknown as Record<
+    Sort,
+    OperationDifference[]
+  >;
+  for (const one of paired(operations)) sorts[sortOf(one)].push(one);
+  return sorts;
+}

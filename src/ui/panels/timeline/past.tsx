@@ -1,0 +1,35 @@
+/** Toast shown while the user views an earlier time, with a button that returns to the present. */
+import { useShallow } from 'zustand/shallow';
+import type { TimeMessages } from '../../../i18n/load-time.ts';
+import { useActions, useApp } from '../../base/context.ts';
+
+export function InThePast({ says: text }: { readonly says: TimeMessages }) {
+  const { look } = useActions();
+  const [playhead, frontier, taken] = useApp(
+    useShallow((state) => [
+      state.playhead,
+      state.frontier,
+      // These states already show another toast, or offer their own way back to the present.
+      state.notice !== null || state.moment !== null || state.replaying !== null,
+    ]),
+  );
+  if (playhead >= frontier || taken) return null;
+  return (
+    <div className="toast-place">
+      <div className="toast time-past">
+        <span>{text.at({ at: playhead })}</span>
+        <button
+          type="button"
+          className="toast-action"
+          onClick={({ currentTarget }) => {
+            // This click unmounts the button, so move focus to the timeline.
+            currentTarget.closest('.bar')?.querySelector<HTMLElement>('.time-line')?.focus();
+            look(frontier);
+          }}
+        >
+          {text.toNow}
+        </button>
+      </div>
+    </div>
+  );
+}

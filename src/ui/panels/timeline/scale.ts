@@ -1,0 +1,93 @@
+/**
+ * Maps simulated time to positions on the timeline. Spans are round numbers, so that they rarely change. Idle time
+ * between interventions can be collapsed: a payment takes 0.1 s and the next may come a minute later.
+ */
+import type { Micros } from '../../../engine/index.ts';
+import type { State } from '../../../store/state/state.ts';
+import { timeScale } from '../../../render/space-time.ts';
+import type { AxisStretch } from '../../../render/space-time.ts';
+
+const SPANS: readonly Micros[] = [10, 20, 30, 60, 120, 300, 600].map((s) => s * 1_000_000);
+
+/** Dragging stops at this fraction of the span. Beyond it, the span would grow during the drag. */
+export const FARTHEST = 0.95;
+
+/** Number of columns in the timeline: about one per visually distinguishable mark. */
+export const COLUMNS = 120;
+
+export interface Scale {
+  /** The time at the right end of the timeline. */
+  readonly span: Micros;
+  /** Maps a time to a position, in percent of the timeline's width. */
+  readonly x: (at: Micros) => number;
+  /** Maps a position, in percent of the timeline's width, to a time. */
+  readonly time: (x: number) => Micros;
+  readonly ticks: readonly { readonly x: number; readonly time: Micros }[];
+  /** Ranges of the timeline where idle time is collapsed. */
+  readonly folds: readonly { readonly x1: number; readonly x2: number }[];
+  /** The times at the column boundaries. */
+  readonly edges: readonly Micros[];
+}
+
+/** Returns the shortest round span that leaves room after `frontier`, the latest time shown so far. */
+export const timelineSpan = (frontier: Micros): Micros =>
+  SPANS.find((span) => frontier <= span * FARTHEST) ?? Math.max(frontier, SPANS.at(-1)!);
+
+const within = (x: number): number => Math.min(100, Math.max(0, x));
+
+const edgesOf = (time: Scale['time']): readonly Micros[] =>
+  Array.from({ length: COLUMNS + 1 }, (_, i) => time((i / COLUMNS) * 100));
+
+/** Returns a linear scale: every second has the same width. */
+export function evenScale(span: Micros): Scale {
+  const x = (at: Micros): number => within((at / span) * 100);
+  const time = (place: number): Micros => Math.round((place / 100) * span);
+  const ticks = [0, 20, 40, 60, 80, 100].map((place) => ({ x: place, time: time(place) }));
+  return { span, x, time, ticks, folds: [], edges: edgesOf(time) };
+}
+
+/** Time left uncollapsed before an intervention, and after it to cover the reply. */
+const [BEFORE, AFTER]: readonly Micros[] = [200_000, 800_000];
+/** An idle period is drawn no wider than this duration. */
+const QUIET: Micros = 600_000;
+/** Width reserved for a tick label, in percent. */
+const LABEL = 14;
+
+function stretchesOf(span: Micros, moments: readonly Micros[]): readonly AxisStretch[] {
+  const found: AxisStretch[] = [];
+  let edge = 0;
+  const add = (to: Micros, most: Micros): void => {
+    if (to > edge) found.push({ from: edge, to, width: Math.min(most, to - edge) });
+    edge = Math.max(edge, to);
+  };
+  for (const at of moments.toSorted((a, b) => a - b)) {
+    add(Math.min(span, at - BEFORE!), QUIET);
+    add(Math.min(span, at + AFTER!), Infinity);
+  }
+  add(span, QUIET);
+  return found;
+}
+
+/** Returns a scale that is linear around `moments` and collapses the idle time between them. */
+export function foldedScale(span: Micros, moments: readonly Micros[]): Scale {
+  const stretches = stretchesOf(span, moments);
+  const room = stretches.reduce((sum, { width }) => sum + width, 0);
+  const scale = timeScale(stretches, room, { left: 0, right: 100, label: LABEL });
+  const x = (at: Micros): number => within(scale.x(at));
+  return { ...scale, span, x, edges: edgesOf(scale.time) };
+}
+
+/** Returns the times of the interventions in all branches, and of the scenario's scripted events so far. */
+export const interventionTimes = ({
+  scenario,
+  run,
+  branches,
+  frontier,
+}: State): readonly Micros[] => [
+  ...new Set([
+    ...scenario.timeline.map(({ at }) => at).filter((at) => at <= frontier),
+    ...[run, ...branches.map((branch) => branch.run)].flatMap(({ interventions }) =>
+      interventions.map(({ at }) => at),
+    ),
+  ]),
+];

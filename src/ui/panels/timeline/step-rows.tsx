@@ -1,0 +1,78 @@
+/** One timeline row per event kind, showing where its events lie, with previous and next buttons. */
+import type { StepKind } from '../../../store/state/state.ts';
+import { count } from '../../../i18n/format.ts';
+import { ToolIcon } from '../../base/icons/icons.tsx';
+import { useActions } from '../../base/context.ts';
+import { Bands, useBands } from './bands.tsx';
+import { useTimelineText } from '../../text/time-kit.ts';
+import { COLUMNS } from './scale.ts';
+import type { Scale } from './scale.ts';
+import { useMarks } from './use-marks.ts';
+
+const KINDS: readonly StepKind[] = ['contradiction', 'fault', 'decision', 'event'];
+
+export function StepRows({ scale }: { readonly scale: Scale }) {
+  const { says: text } = useTimelineText();
+  const { travel } = useActions();
+  const marks = useMarks(scale);
+  const bands = useBands();
+  return (
+    <ul className="plain-list time-rows">
+      {KINDS.map((kind) => {
+        const counts = marks?.[kind] ?? [];
+        const all = counts.reduce((sum, n) => sum + n, 0);
+        const most = Math.max(1, ...counts);
+        return (
+          <li key={kind} data-kind={kind}>
+            <span className="time-row-name">
+              {text.steps[kind]} <b>{count(all)}</b>
+            </span>
+            <StepButton
+              label={text.before[kind]}
+              onStep={() => travel({ kind: 'step', by: kind, direction: -1 })}
+              back
+            />
+            <StepButton
+              label={text.after[kind]}
+              onStep={() => travel({ kind: 'step', by: kind, direction: 1 })}
+            />
+            <span className="time-marks" aria-hidden="true">
+              {kind === 'fault' && <Bands bands={bands} scale={scale} says={text} />}
+              {counts.map(
+                (n, column) =>
+                  n > 0 && (
+                    <i
+                      key={column}
+                      style={{
+                        left: `${((column + 0.5) / COLUMNS) * 100}%`,
+                        // Height grows with the count, with a minimum that keeps a single event visible.
+                        height: `${kind === 'event' ? 35 + 65 * Math.sqrt(n / most) : 100}%`,
+                      }}
+                    />
+                  ),
+              )}
+            </span>
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
+function StepButton(props: {
+  readonly label: string;
+  readonly onStep: () => void;
+  readonly back?: boolean;
+}) {
+  return (
+    <button
+      type="button"
+      className={props.back === true ? 'time-step time-step-back' : 'time-step'}
+      aria-label={props.label}
+      title={props.label}
+      onClick={props.onStep}
+    >
+      <ToolIcon kind="onward" />
+    </button>
+  );
+}

@@ -1,0 +1,14 @@
+/** Lazy-loads the map layers that highlight differences from the compared branch. */
+import type { HighlightLayers } from '../../map/map-stage.tsx';
+import { useApp } from '../../base/context.ts';
+import { useLazy } from '../../base/lazy.ts';
+import type { Load } from '../../base/lazy.ts';
+
+const load: Load<HighlightLayers> = async (language) =>
+  (await import('./map-differences.tsx')).differencesIn(language);
+
+export function useDiffering(): HighlightLayers | undefined {
+  const compared = useApp((state) => state.travels?.comparison != null);
+  const layers = useLazy(compared ? load : null);
+  return compared ? (layers ?? undefined) : undefined;
+}

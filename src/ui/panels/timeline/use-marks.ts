@@ -1,0 +1,36 @@
+/** Event counts per timeline column, updated as the run advances. */
+import { useEffect } from 'react';
+import { useShallow } from 'zustand/shallow';
+import type { TimelineCounts, State, StepKind } from '../../../store/state/state.ts';
+import { useActions, useApp } from '../../base/context.ts';
+import type { Scale } from './scale.ts';
+
+type Counts = TimelineCounts['counts'];
+
+/** Returns event counts per timeline column, only up to the latest time shown so far. */
+export function useMarks({ edges }: Scale): Counts | null {
+  useMarking(edges);
+  return useApp((state) => countsBy(state, edges));
+}
+
+/** Returns one event kind's counts per column. Re-renders only when one of those counts changes. */
+export function useMarksOf(kind: StepKind, { edges }: Scale): readonly number[] | null {
+  useMarking(edges);
+  return useApp(useShallow((state) => countsBy(state, edges)?.[kind] ?? null));
+}
+
+function useMarking(edges: Scale['edges']): void {
+  const { travel } = useActions();
+  useEffect(() => {
+    travel({ kind: 'marks', edges });
+    return () => travel({ kind: 'no-marks' });
+  }, [travel, edges]);
+}
+
+function countsBy({ travels }: State, edges: Scale['edges']): Counts | null {
+  const marks = travels?.marks;
+  // Compare by value, because arrays from the worker are clones.
+  const same =
+    marks?.edges.length === edges.length && marks.edges.every((at, i) => at === edges[i]);
+  return same ? marks.counts : null;
+}

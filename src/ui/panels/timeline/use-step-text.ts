@@ -1,0 +1,21 @@
+/** Describes the event that the last timeline step landed on, while the playhead is still there. */
+import { useShallow } from 'zustand/shallow';
+import { useApp } from '../../base/context.ts';
+import { steppedText } from '../../text/time-phrases.ts';
+import type { TimelineTextContext } from '../../text/time-phrases.ts';
+
+/** Returns null if no step led to the playhead's time. If a step found no event, the text says so. */
+export function useStepText(context: TimelineTextContext): string | null {
+  const [playhead, stepped, run, scenario] = useApp(
+    useShallow((state) => [
+      state.playhead,
+      state.travels?.stepped ?? null,
+      state.run,
+      state.scenario,
+    ]),
+  );
+  if (!stepped) return null;
+  if (stepped.at === null) return context.says.none[stepped.direction < 0 ? 'before' : 'after'];
+  if (stepped.at !== playhead) return null;
+  return steppedText(context, stepped, [...scenario.timeline, ...run.interventions]);
+}

@@ -1,0 +1,67 @@
+/**
+ * Builds a linearization of a valid history, using the same zones as the online checker (zones.ts). Updates that
+ * build on each other form a chain with their readers. A chain that finished before another comes first.
+ */
+import type { OperationRecord } from '../../engine/index.ts';
+import { operationsWithReplies } from '../text/evidence.ts';
+
+interface Chain {
+  readonly operations: readonly OperationRecord[];
+  /** Sort key: the smaller of the chain's earliest completion and its latest invocation. */
+  readonly at: number;
+}
+
+/** The id of the initial version. */
+const INITIAL = 0;
+
+const changes = ({ op, outcome }: OperationRecord): boolean =>
+  op.f !== 'read' && outcome !== 'declined';
+
+/** Returns the version that an operation observed: INITIAL if it found no value, null for a blind write. */
+const sawOf = (one: OperationRecord): number | null =>
+  one.seen?.id ?? (changes(one) ? null : INITIAL);
+
+/**
+ * Returns one wallet's completed operations, plus unanswered updates that were observed, in a valid sequential
+ * order. `operations` must be linearizable and sorted by invocation.
+ */
+export function linearizationOf(
+  operations: readonly OperationRecord[],
+): readonly OperationRecord[] {
+  const answers = new Set(operationsWithReplies(operations));
+  const seen = new Set([...answers].map(sawOf));
+  const writers = new Map<number, OperationRecord>();
+  /** By version: the operations that read it, followed by the update that replaced it. */
+  const followers = new Map<number, OperationRecord[]>();
+  for (const one of operations) {
+    if (!answers.has(one) && !(one.outcome !== 'failed' && seen.has(one.id))) continue;
+    if (changes(one)) writers.set(one.id, one);
+    const saw = sawOf(one);
+    if (saw === null) continue;
+    const others = followers.get(saw) ?? [];
+    const last = others.at(-1);
+    followers.set(
+      saw,
+      last && changes(last) ? [...others.slice(0, -1), one, last] : [...others, one],
+    );
+  }
+  const chainFrom = (root: number): Chain => {
+    const writer = writers.get(root);
+    const chain = writer ? [writer] : [];
+    for (let at: number | undefined = root; at !== undefined;) {
+      const here: readonly OperationRecord[] = followers.get(at) ?? [];
+      for (const one of here) chain.push(one);
+      const last = here.at(-1);
+      at = last && changes(last) ? last.id : undefined;
+    }
+    const end = Math.min(...chain.flatMap((one) => (answers.has(one) ? one.finishedIndex : [])));
+    const beginning = Math.max(...chain.map(({ invokedIndex }) => invokedIndex));
+    return { operations: chain, at: root === INITIAL ? -1 : Math.min(end, beginning) };
+  };
+  const roots = [...new Set([...writers.keys(), ...followers.keys()])].filter((version) => {
+    const writer = writers.get(version);
+    return !writer || sawOf(writer) === null;
+  });
+  const chains = roots.map(chainFrom).toSorted((a, b) => a.at - b.at);
+  return chains.flatMap((chain) => chain.operations);
+}

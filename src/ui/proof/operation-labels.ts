@@ -1,0 +1,33 @@
+/** Labels operations in a proof by their client, adding amount and time only to disambiguate. */
+import type { OperationRecord } from '../../engine/index.ts';
+import type { OperationLabel } from '../../i18n/load-proof.ts';
+import { amountAsked, changeVerb } from '../text/phone-text.ts';
+import { clientName } from '../text/evidence.ts';
+import type { EvidenceContext } from '../text/evidence.ts';
+
+export type OperationLabeler = (operation: OperationRecord) => OperationLabel;
+
+const kindOf = ({ op }: OperationRecord): OperationLabel['f'] => {
+  if (op.f === 'read') return 'check';
+  return op.f === 'update' ? changeVerb(op.change) : 'write';
+};
+
+/** Returns a function that gives each of `operations` a distinct label. */
+export function operationLabeler(
+  evidence: EvidenceContext,
+  operations: readonly OperationRecord[],
+): OperationLabeler {
+  return (one) => {
+    const f = kindOf(one);
+    const alike = operations.filter((other) => other.client === one.client && kindOf(other) === f);
+    const same = alike.filter((other) => amountAsked(other) === amountAsked(one));
+    const pays = f !== 'check';
+    return {
+      who: clientName(evidence, one),
+      f,
+      brief: false,
+      amount: alike.length > 1 && pays ? amountAsked(one) : null,
+      at: same.length > 1 && (alike.length > 1 || !pays) ? one.invokedAt : null,
+    };
+  };
+}

@@ -1,0 +1,56 @@
+/** Says which reply would have kept the history linearizable. Returns null unless that is certain. */
+import type { FoundViolation, OperationRecord } from '../../engine/index.ts';
+import type { ProofMessages } from '../../i18n/load-proof.ts';
+import { clientName } from '../text/evidence.ts';
+import type { EvidenceContext } from '../text/evidence.ts';
+
+export function validReplyText(
+  text: ProofMessages,
+  evidence: EvidenceContext,
+  violation: FoundViolation,
+): string | null {
+  const blamed = evidence.operations.get(violation.blame);
+  if (!blamed) return null;
+  const b = clientName(evidence, blamed);
+  if (violation.kind === 'fork') return text.fineIfNo({ b });
+  const fine = validVersion(evidence.operations, violation);
+  const rupees = fine && reportedValue(evidence.operations, fine);
+  return rupees === null ? null : text.fineIf({ b, told: rupees });
+}
+
+/**
+ * Returns the last update that completed before the blamed operation began, whose value would have been a valid
+ * reply. Null if the versions fork or neither is newer.
+ */
+export function validVersion(
+  operations: EvidenceContext['operations'],
+  { kind, blame, versions }: FoundViolation,
+): OperationRecord | null {
+  const blamed = operations.get(blame);
+  const newer = operations.get(versions[1] ?? -1);
+  if (!blamed || !newer || (kind !== 'stale' && kind !== 'backwards')) return null;
+  const over = [...operations.values()].filter(
+    ({ op, outcome, finishedIndex }) =>
+      op.f !== 'read' && outcome === 'ok' && finishedIndex < blamed.invokedIndex,
+  );
+  // A blind write depends on no version, so it could be ordered anywhere.
+  if (over.some(({ op }) => op.f !== 'update')) return null;
+  let newest: OperationRecord = newer;
+  for (;;) {
+    const { id } = newest;
+    const next = over.filter(({ seen }) => seen?.id === id);
+    if (next.length === 0) return newest;
+    if (next.length > 1) return null;
+    newest = next[0]!;
+  }
+}
+
+/** Returns a version's value in rupees as reported in some reply, never as requested. Null if none reported it. */
+function reportedValue(
+  operations: EvidenceContext['operations'],
+  writer: OperationRecord,
+): number | null {
+  if (writer.outcome === 'ok' && writer.data !== undefined) return writer.data;
+  for (const { seen } of operations.values()) if (seen?.id === writer.id) return seen.data;
+  return null;
+}

@@ -1,0 +1,50 @@
+/** The message catalogues and name lookups needed to describe faults. */
+import type { Scenario } from '../../engine/index.ts';
+import type { FaultMessages } from '../../i18n/load-faults.ts';
+import type { Messages } from '../../i18n/en.ts';
+import { fibreName } from '../../i18n/names.ts';
+import { homeOf } from './client-location.ts';
+import { placesOf } from './places.ts';
+
+export interface FaultTextContext {
+  readonly words: Messages;
+  readonly says: FaultMessages;
+  readonly scenario: Scenario;
+  /** Returns a replica's display name, given its host id. */
+  readonly nameOf: (host: string) => string;
+  /** Returns a link's name with its article, e.g. "the harbour cable". */
+  readonly cableOf: (fibre: string) => string;
+}
+
+export function faultTextContext(
+  words: Messages,
+  says: FaultMessages,
+  scenario: Scenario,
+): FaultTextContext {
+  const places = placesOf(words, scenario);
+  return {
+    words,
+    says,
+    scenario,
+    nameOf: (host) => places.nameOf(host),
+    cableOf: (fibre) => words.theFibre({ fibre: fibreName(words, fibre) }),
+  };
+}
+
+/**
+ * Returns the location of a client connected to `host`: that host, or (`home` is true) the client's own site if it
+ * uses its default host elsewhere.
+ */
+export function standsAt(
+  { words, scenario, nameOf }: FaultTextContext,
+  client: string,
+  host: string,
+): { readonly place: string; readonly home: boolean } {
+  const who = scenario.clients.find(({ id }) => id === client);
+  const site = scenario.hosts.find(({ id }) => id === host)?.site;
+  const home = who?.host === host && who.site !== site;
+  return { home, place: home ? homeOf(words, who) : nameOf(host) };
+}
+
+/** Capitalizes the first letter. */
+export const capital = (text: string): string => text.charAt(0).toLocaleUpperCase() + text.slice(1);

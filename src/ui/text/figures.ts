@@ -1,0 +1,83 @@
+/** Formats a run's metrics for the dashboard and the comparison view. */
+import type { Availability, Scenario } from '../../engine/index.ts';
+import { focusOf } from '../../store/run/focus.ts';
+import type { Metrics, ShownSide } from '../../store/state/state.ts';
+import { count } from '../../i18n/format.ts';
+import type { DashboardMessages } from '../../i18n/load-dashboard.ts';
+
+/** A metric's rating, shown as a colour (`data-grade`), an icon and a word. `none` means no data yet. */
+export type Grade = 'good' | 'partial' | 'bad' | 'none';
+
+/** Below this many requests, show counts: a percentage would imply too much precision. */
+export const COUNTS_BELOW = 20;
+/** The lowest availability rated good: the smallest value that rounds to 95%. */
+const GOOD_FROM = 0.945;
+/** Low enough that a side serving reads but refusing writes is rated degraded, not unavailable. */
+const BAD_BELOW = 0.25;
+
+/** Formats a share as a whole percentage, adding a decimal rather than rounding to 0 or 100. */
+export function sharePercentText(share: number): string {
+  const whole = Math.round(share * 100);
+  if (whole === 100 && share < 1) return `${Math.floor(share * 1000) / 10}\u00a0%`;
+  if (whole === 0 && share > 0) return `${Math.ceil(share * 1000) / 10}\u00a0%`;
+  return `${whole}\u00a0%`;
+}
+
+export function availabilityText({ answered, closed }: Availability): string {
+  if (closed === 0) return '–';
+  return closed < COUNTS_BELOW
+    ? `${count(answered)}/${count(closed)}`
+    : sharePercentText(answered / closed);
+}
+
+export function availabilityGrade({ answered, closed }: Availability): Grade {
+  if (closed === 0) return 'none';
+  const share = answered / closed;
+  return share >= GOOD_FROM ? 'good' : share < BAD_BELOW ? 'bad' : 'partial';
+}
+
+export const sumAvailability = (counts: readonly Availability[]): Availability => ({
+  answered: counts.reduce((sum, { answered }) => sum + answered, 0),
+  closed: counts.reduce((sum, { closed }) => sum + closed, 0),
+});
+
+/** Returns a partition side's colour on the dark dashboard, in the same hue as on the map. */
+export const sideColour = ({ pattern }: Pick<ShownSide, 'pattern'>): string =>
+  `var(--led-side-${pattern})`;
+
+/** A side that only keeps data for other services is asked by no client, and has no availability. */
+export const hasClients = (
+  { clients, services }: Scenario,
+  { closed, hosts }: ShownSide,
+): boolean =>
+  closed > 0 ||
+  hosts.length === 0 ||
+  clients.length === 0 ||
+  clients.some(({ service }) => services[service]!.hosts.some((host) => hosts.includes(host)));
+
+export interface Consistency {
+  readonly grade: Grade;
+  /** "Linearizable", the number of violations or, for CRDT data, the extent of divergence. */
+  readonly text: string;
+}
+
+export function consistencyOf(
+  { consistency: messages }: DashboardMessages,
+  scenario: Scenario,
+  { verdict, violations, byPlace, agree, replicasBehind, oversold }: Metrics,
+): Consistency {
+  // Overselling is rated bad even if the replicas have converged.
+  if (oversold) return { grade: 'bad', text: messages.oversold };
+  const { merges, isRegister } = focusOf(scenario);
+  if (merges) {
+    return agree
+      ? { grade: 'good', text: messages.converged }
+      : { grade: 'partial', text: messages.diverged({ n: replicasBehind }) };
+  }
+  if (!isRegister) return { grade: 'none', text: messages.notChecked };
+  if (violations > 0) return { grade: 'bad', text: messages.violations({ n: violations }) };
+  if (verdict === 'violated') return { grade: 'bad', text: messages.notLinearizable };
+  if (verdict === 'unknown') return { grade: 'none', text: messages.undecided };
+  if (sumAvailability(byPlace).answered === 0) return { grade: 'none', text: messages.noAnswers };
+  return { grade: 'good', text: messages.linearizable };
+}

@@ -1,0 +1,240 @@
+/** An operation of a flow in words: what its phone knows, its calls, and the caption. */
+import type { Key, Micros, Scenario } from '../../engine/index.ts';
+import type { SystemText, Trail, TrailCall } from '../../engine/internal.ts';
+import { anyBroken } from '../../store/run/fault-status.ts';
+import { focusOf } from '../../store/run/focus.ts';
+import type { FlightFrame } from '../../store/state/app.ts';
+import type { RunSummary } from '../../store/state/state.ts';
+import type { Messages } from '../../i18n/en.ts';
+import { rupees } from '../../i18n/format.ts';
+import type { FlowMessages } from '../../i18n/load-flows.ts';
+import { personName, placeName } from '../../i18n/names.ts';
+import type { MarkKind } from '../base/icons/icons.tsx';
+import type { Ticket } from './phone-text.ts';
+
+export interface FlowWords {
+  readonly words: Messages;
+  readonly says: FlowMessages;
+  /** The system's own; empty for a plain scenario. */
+  readonly text: SystemText;
+  readonly scenario: Scenario;
+}
+
+const lookUp = ({ text }: FlowWords, key: string): string | undefined =>
+  Object.hasOwn(text, key) ? text[key] : undefined;
+
+/** The people whose phones have this key, else its name. */
+export function ownerOf(
+  { words, scenario }: Pick<FlowWords, 'words' | 'scenario'>,
+  key: Key,
+): string {
+  const phones = scenario.clients.filter((one) => one.key === key).map(({ id }) => id);
+  const ids = phones.length > 0 ? phones.slice(0, 2) : [key.slice(key.indexOf(':') + 1)];
+  return ids.map((id) => personName(words, id)).join(' + ');
+}
+
+const payerOf = ({ words, scenario }: FlowWords, { operation }: Trail): string =>
+  personName(words, scenario.clients[operation.client]?.id ?? '');
+
+/** The system's sentence with this key, in which `$payer`, `$payee`, `$source`, `$target` and `$amount` are filled in. */
+function sentence(speech: FlowWords, key: string, trail: Trail): string | undefined {
+  const { operation, to = operation.op.key, amount } = trail;
+  const serviceOf = (address: Key) => placeName(speech.words, address.split(':')[0]!);
+  const values: Readonly<Record<string, string>> = {
+    payer: payerOf(speech, trail),
+    payee: ownerOf(speech, to),
+    source: serviceOf(operation.op.key),
+    target: serviceOf(to),
+    amount: rupees(amount),
+  };
+  return lookUp(speech, key)?.replaceAll(
+    /\$(payer|payee|source|target|amount)\b/g,
+    (_, name: string) => values[name]!,
+  );
+}
+
+/** Time until `at`, rounded up to whole seconds and at least one, so that "in 0 s" is never shown. */
+const waitUntil = (at: Micros, now: Micros): Micros =>
+  Math.max(1, Math.ceil((at - now) / 1_000_000)) * 1_000_000;
+
+export const paymentText = (speech: FlowWords, { to, amount }: Trail): string =>
+  to === undefined ? rupees(amount) : speech.says.phone.to(ownerOf(speech, to), amount);
+
+export const trailName = (speech: FlowWords, trail: Trail): string =>
+  `${payerOf(speech, trail)}: ${paymentText(speech, trail)}`;
+
+/** Returns the phone's receipt, based only on the replies that the phone received. */
+export function ticketOf(speech: FlowWords, trail: Trail): Omit<Ticket, 'more'> {
+  const { phone } = speech.says;
+  const { outcome: usual } = speech.words;
+  const { operation, table, heard, lateReply } = trail;
+  const { outcome, why } = operation;
+  const stage = heard?.stage ?? null;
+  const learned = stage === null ? undefined : sentence(speech, `stage.${stage}.phone`, trail);
+  if (outcome === null) return { mark: 'sent', head: phone.paying, tail: '' };
+  if (outcome === 'unknown' && lateReply === null) {
+    const known = learned ?? (heard && stage === null ? phone.unheardOf : phone.unknown);
+    return { mark: 'pending', head: usual.pending, tail: `${phone.notAgain} ${known}` };
+  }
+  const took = lateReply === null ? null : heard!.at - operation.invokedAt;
+  const reply = lateReply ?? why ?? outcome;
+  if (reply === 'ok') {
+    if (stage !== null && table.stages[stage]?.atRisk)
+      return { mark: 'paid', head: phone.accepted, tail: learned ?? phone.atRisk };
+    return { mark: 'paid', head: took === null ? usual.paid : phone.paidAfter(took), tail: '' };
+  }
+  const isFailed = outcome === 'failed';
+  const refusal = isFailed
+    ? ({ mark: 'failed', head: usual.failed } as const)
+    : ({ mark: 'declined', head: phone.notPaid } as const);
+  const reason = REASONS.find((one) => one === reply);
+  if (reason) return { ...refusal, tail: phone[reason] };
+  if (isFailed || stage === table.onCancel) return { ...refusal, tail: phone.notTaken };
+  const isBack = took !== null && stage !== null && !table.stages[stage]?.call;
+  return isBack
+    ? { ...refusal, head: phone.reversedAfter(took), tail: phone.isBack }
+    : { ...refusal, tail: phone.comesBack };
+}
+
+const REASONS = [
+  'insufficient',
+  'breaker-open',
+  'overload',
+  'size-limit',
+  'partition-limit',
+] as const;
+
+/** When a Pending phone asks again, and how many earlier payments it still waits for. */
+export function checksText(
+  { says }: FlowWords,
+  { nextCheckAt, earlier }: Trail,
+  now: Micros,
+): string {
+  const next = nextCheckAt === null ? '' : says.phone.next(waitUntil(nextCheckAt, now));
+  return earlier > 0 ? `${next} ${says.phone.earlier(earlier)}` : next;
+}
+
+export function callName(speech: FlowWords, { name, act, of, amount }: TrailCall): string {
+  const verb = lookUp(speech, `call.${name}`) ?? speech.says.trail.acts[act];
+  const isPrepare = act === 'hold-to-take' || act === 'hold-to-give';
+  if (isPrepare) return speech.says.trail.acts[act];
+  return of === undefined ? `${verb} ${rupees(amount)}` : verb;
+}
+
+/** What the callee did with a call. One that commits or undoes another is done once that one has changed. */
+export function effectOf({ act, effect }: TrailCall): TrailCall['effect'] {
+  if (effect === 'unknown') return effect;
+  if (act === 'undo') return effect === 'undone' || effect === 'refused' ? 'done' : 'none';
+  return act === 'settle' && effect === 'held' ? 'none' : effect;
+}
+
+export function callState({ says }: FlowWords, call: TrailCall, now: Micros) {
+  const { answer, attempts, retryAt, askedAt } = call;
+  const effect = effectOf(call);
+  const isOverdue = !answer && now - askedAt >= 1_000_000 && effect !== 'queued';
+  const parts = [
+    says.trail.effects[effect],
+    isOverdue && effect !== 'none' && says.trail.replyLost,
+    attempts > 1 && effect !== 'queued' && says.trail.attempts(attempts),
+    isOverdue && retryAt !== null && says.trail.retry(waitUntil(retryAt, now)),
+  ];
+  const answered: MarkKind = answer?.yes && effect !== 'undone' ? 'checked' : 'declined';
+  // A call that the flow gave up on may have been done all the same.
+  const silent: MarkKind = retryAt === null && effect === 'done' ? 'checked' : 'pending';
+  const mark: MarkKind = answer ? answered : isOverdue ? silent : 'sent';
+  return { mark, text: parts.filter(Boolean).join(' · ') };
+}
+
+/** Of a message that carries on a phone's operation; undefined: the usual one. */
+export function flightLabel(
+  speech: FlowWords,
+  flight: FlightFrame,
+  { flows }: RunSummary,
+): string | undefined {
+  if (flight.messageClass !== 'request' || !flows) return undefined;
+  const trail = Object.values(flows.trails).find(({ operation }) => operation.id === flight.serves);
+  const service = Object.entries(speech.scenario.services).flatMap(([id, { hosts }]) =>
+    hosts.map(() => id),
+  )[flight.to];
+  const call = trail?.calls.findLast((one) => one.service === service);
+  if (call) return callName(speech, call);
+  // The slice may not have this call yet.
+  if (flight.from >= 0 && flows.links.some(({ callee }) => callee === service)) return '…';
+  return trail && trail.operation.outcome !== null ? speech.says.map.status : undefined;
+}
+
+/** No cable is cut, nobody is blocked, and no host is down. */
+const isWhole = (slice: RunSummary): boolean =>
+  !anyBroken(slice) && Object.values(slice.serviceSigns ?? {}).every(({ value }) => value !== null);
+
+/** Null: it is over, for its phone too. */
+function stageCaption(speech: FlowWords, slice: RunSummary, trail: Trail): string | null {
+  const { caption } = speech.says;
+  const { stage, table, calls, operation, lateReply } = trail;
+  const { outcome } = operation;
+  if (stage === null) {
+    const service = placeName(speech.words, operation.service);
+    return outcome === null ? caption.sent(payerOf(speech, trail), service) : null;
+  }
+  const open = table.stages[stage]?.call;
+  if (!open) {
+    if (outcome === null) return caption.tells;
+    return outcome === 'unknown' && lateReply === null ? caption.known : null;
+  }
+  const isUnheard = calls.some(
+    (one) => !one.answer && one.attempts > 1 && one.retryAt !== null && one.effect !== 'queued',
+  );
+  if (isUnheard && isWhole(slice)) return caption.repaired;
+  const names = calls
+    .filter(({ name }) => open.includes(name))
+    .map((call) => `${callName(speech, call)} → ${placeName(speech.words, call.service)}`);
+  return sentence(speech, `stage.${stage}`, trail) ?? caption.stage(stage, names.join(', ') || '…');
+}
+
+/** Which callee of the flow that is looked at is out of its reach. */
+function reachCaption({ words, says, scenario }: FlowWords, slice: RunSummary): string | null {
+  const { service, settings } = focusOf(scenario);
+  const { caption } = says;
+  const { groups, faults, flows } = slice;
+  const side = groups.find(({ hosts }) => settings.hosts.every((host) => hosts.includes(host)));
+  if (!side) {
+    const decides = groups.some(({ copies, of }) => copies * 2 > of);
+    return caption[decides ? 'parted' : 'noMajority'](placeName(words, service));
+  }
+  const callees = (flows?.links ?? []).map(({ callee }) => ({
+    name: placeName(words, callee),
+    hosts: scenario.services[callee]?.hosts ?? [],
+  }));
+  const apart = callees.filter(({ hosts }) => !hosts.some((host) => side.hosts.includes(host)));
+  if (apart[0]) return apart[1] ? caption.severalCutOff : caption.cutOff(apart[0].name);
+  const isBlocked = (from: string, to: string): boolean =>
+    faults.blocked.some((pair) => pair[0] === from && pair[1] === to);
+  const unheard = callees.find(({ hosts }) =>
+    hosts.every((host) =>
+      settings.hosts.every((to) => isBlocked(host, to) && !isBlocked(to, host)),
+    ),
+  );
+  return unheard ? caption.unheard(unheard.name) : null;
+}
+
+/** Null: the playground's caption is right. */
+export function flowCaption(
+  speech: FlowWords,
+  slice: RunSummary,
+  trail: Trail | undefined,
+): string | null {
+  const { caption } = speech.says;
+  const { service, settings, key, isFlow } = focusOf(speech.scenario);
+  const isParted = slice.groups.length > 1;
+  if (!slice.flows) {
+    const isEscrow = Object.entries(settings.keys ?? {}).some(
+      ([prefix, { limit }]) => key.startsWith(prefix) && limit === 'share',
+    );
+    return isEscrow && isParted && !slice.switched ? caption.escrow : null;
+  }
+  const staged = trail && stageCaption(speech, slice, trail);
+  if (staged) return staged;
+  if (isWhole(slice)) return lookUp(speech, `service.${service}.idle`) ?? caption.idle;
+  const own = isParted ? lookUp(speech, `service.${service}.partition`) : undefined;
+  return own ?? (isFlow ? reachCaption(speech, slice) : null);
+}

@@ -1,0 +1,99 @@
+/** Classifies log events by category, by the hosts involved, and by repeat count. */
+import type { LogEvent, Happening, Scenario } from '../../engine/index.ts';
+import type { Places } from './places.ts';
+
+export const FEED_KINDS = ['votes', 'copies', 'answers', 'repairs', 'faults', 'verdicts'] as const;
+export type FeedKind = (typeof FEED_KINDS)[number];
+
+const KIND_OF: Readonly<Record<Happening['kind'], FeedKind>> = {
+  'became-pre-candidate': 'votes',
+  'became-candidate': 'votes',
+  'became-leader': 'votes',
+  'stepped-down': 'votes',
+  'lost-leader': 'votes',
+  'granted-vote': 'votes',
+  'refused-vote': 'votes',
+  appended: 'copies',
+  'changed-members': 'votes',
+  committed: 'copies',
+  'refused-entries': 'copies',
+  truncated: 'copies',
+  compacted: 'copies',
+  'sent-snapshot': 'copies',
+  'installed-snapshot': 'copies',
+  coordinated: 'copies',
+  acknowledged: 'copies',
+  'hint-stored': 'copies',
+  'read-index': 'answers',
+  'leased-read': 'answers',
+  'follower-read': 'answers',
+  'local-read': 'answers',
+  forwarded: 'answers',
+  gathering: 'answers',
+  refused: 'answers',
+  'duplicate-answered': 'answers',
+  called: 'answers',
+  'call-returned': 'answers',
+  breaker: 'verdicts',
+  unavailable: 'answers',
+  'timed-out': 'answers',
+  invoked: 'answers',
+  answered: 'answers',
+  'hint-handed-off': 'repairs',
+  'no-hint': 'repairs',
+  'read-repaired': 'repairs',
+  superseded: 'repairs',
+  'anti-entropy-round': 'repairs',
+  'anti-entropy-found-difference': 'repairs',
+  reunited: 'repairs',
+  healed: 'repairs',
+  suspected: 'faults',
+  'alive-again': 'faults',
+  cut: 'faults',
+  died: 'faults',
+  touched: 'faults',
+  crashed: 'faults',
+  restarted: 'faults',
+  switched: 'faults',
+  contradiction: 'verdicts',
+  'write-lost': 'verdicts',
+};
+
+/** Event kinds merged across replicas into one log line, whose `all` holds the replicas' slots. */
+const MULTI_REPLICA_KINDS: ReadonlySet<Happening['kind']> = new Set([
+  'became-pre-candidate',
+  'lost-leader',
+  'granted-vote',
+  'refused-vote',
+  'superseded',
+  'anti-entropy-round',
+]);
+
+export const isMultiReplicaEvent = ({ happening }: LogEvent): boolean =>
+  MULTI_REPLICA_KINDS.has(happening.kind);
+export const feedKindOf = (line: LogEvent): FeedKind => KIND_OF[line.happening.kind];
+
+/** Returns the repeat count to display, or 1 if the event's sentence already lists every occurrence. */
+export function repeatsOf({ count, all, happening }: LogEvent): number {
+  return happening.kind === 'gathering' || count <= all.length ? 1 : count;
+}
+
+/** True if a log event involves `host`. Events about all replicas involve every host. */
+export function concerns(
+  line: LogEvent,
+  host: string,
+  places: Places,
+  scenario: Scenario,
+): boolean {
+  const { happening, slot, all } = line;
+  if (slot >= 0) return places.hostAt(slot) === host;
+  if (isMultiReplicaEvent(line)) return all.some((one) => places.hostAt(one) === host);
+  if (happening.kind !== 'cut' && happening.kind !== 'healed' && happening.kind !== 'died') {
+    return true;
+  }
+  const site = scenario.hosts.find(({ id }) => id === host)?.site;
+  return all.some((fibre) => {
+    const ends = scenario.fibres[fibre];
+    return ends?.a === site || ends?.b === site;
+  });
+}

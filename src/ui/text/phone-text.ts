@@ -1,0 +1,120 @@
+/** The receipt that a phone shows for its last operation. It contains only what the client can know. */
+import type { Change, OperationRecord, Replacement, DisplayValue } from '../../engine/index.ts';
+import type { Messages } from '../../i18n/en.ts';
+import { placeName, shortPlaceName } from '../../i18n/names.ts';
+import { signText } from '../base/value-text.ts';
+import type { MarkKind } from '../base/icons/icons.tsx';
+
+export interface Ticket {
+  readonly mark: MarkKind;
+  readonly head: string;
+  readonly tail: string;
+  /** Names the replica that refused the request, or null if none did. */
+  readonly more: { readonly full: string; readonly short: string } | null;
+}
+
+/** Returns the amount of a change in rupees; 0 for a custom operation without an amount. */
+export const amountIn = (change: Change | Replacement): number =>
+  change.kind === 'act' ? Number(change.fields['amount'] ?? 0) : change.amount;
+
+/** Returns whether to word a change as a payment or an addition. Custom operations without an amount are additions. */
+export const changeVerb = (change: Change): 'pay' | 'add' =>
+  change.kind === 'pay' || (change.kind === 'act' && amountIn(change) > 0) ? 'pay' : 'add';
+
+/** Like `changeVerb`, but for a user's request, which may also set the value. */
+export const requestVerb = (change: Change | Replacement): 'pay' | 'add' | 'set' =>
+  change.kind === 'set' ? 'set' : changeVerb(change);
+
+/** Returns the amount in rupees that an operation requests; 0 for a read. */
+export function amountAsked(operation: OperationRecord): number {
+  const { op } = operation;
+  if (op.f === 'update') return amountIn(op.change);
+  return op.f === 'read' ? 0 : (op.data ?? 0);
+}
+
+/** Returns the balance reported in an operation's reply, or null. */
+export function balanceInReply(operation: OperationRecord): number | null {
+  // A proxy for an account at another bank holds a list of payments, not a balance.
+  const { op, reply, seen } = operation;
+  if (op.key.includes(':') && Array.isArray(reply?.is ?? seen?.is)) return null;
+  if (operation.outcome === 'ok' && operation.op.f !== 'read') return operation.data ?? null;
+  return operation.seen?.data ?? null;
+}
+
+const REFUSALS: readonly OperationRecord['why'][] = [
+  'no-leader',
+  'stepped-down',
+  'no-quorum',
+  'too-old',
+  'overload',
+];
+
+/** True if a replica explicitly refused the request, as opposed to a timeout or a crashed host. */
+const refused = ({ why }: OperationRecord): boolean => REFUSALS.includes(why);
+
+function failureText({ outcome: text }: Messages, { op, why }: OperationRecord): string {
+  if (why === 'partition-limit' || why === 'share-limit' || why === 'size-limit') return text[why];
+  return op.f === 'read' ? text.failedCheck : text.failedPay;
+}
+
+const refusal = (words: Messages, host: string): Ticket['more'] => ({
+  full: words.outcome.refusedBy({ place: placeName(words, host) }),
+  short: words.outcome.refusedBy({ place: shortPlaceName(words, host) }),
+});
+
+/** Builds the receipt for an operation. `host` serves this phone; `shown` is its last value, if not a number. */
+export function ticketText(
+  words: Messages,
+  operation: OperationRecord,
+  host: string,
+  shown: DisplayValue | null = null,
+): Ticket {
+  const { outcome: text } = words;
+  const pays = operation.op.f !== 'read';
+  const balance = balanceInReply(operation);
+  const ticket = (
+    mark: MarkKind,
+    head: string,
+    tail: string,
+    more: Ticket['more'] = null,
+  ): Ticket => ({
+    mark,
+    head,
+    tail,
+    more,
+  });
+  switch (operation.outcome) {
+    case null:
+      return ticket(
+        'sent',
+        pays ? text.paying({ amount: amountAsked(operation) }) : text.checking,
+        text.sent,
+      );
+    case 'ok':
+      if (pays) {
+        // For a text value, do not show the character count as a balance.
+        const isCounted = balance !== null && shown?.as !== 'lines';
+        return ticket('paid', text.paid, isCounted ? text.left({ left: balance }) : '');
+      }
+      return ticket(
+        'checked',
+        text.checked,
+        balance === null ? text.absent : signText(words, shown, balance),
+      );
+    case 'declined':
+      return ticket(
+        'declined',
+        text.declined,
+        balance === null ? '' : text.onlyLeft({ left: balance, asked: amountAsked(operation) }),
+      );
+    case 'failed':
+      return ticket(
+        'failed',
+        text.failed,
+        failureText(words, operation),
+        refused(operation) ? refusal(words, host) : null,
+      );
+    case 'unknown':
+      return ticket('pending', text.pending, pays ? text.pendingPay : text.pendingCheck);
+  }
+}

@@ -1,0 +1,28 @@
+/** Looks up replicas' hosts and display names: the site's name, or the host's if the site has several. */
+import type { Scenario } from '../../engine/index.ts';
+import type { Messages } from '../../i18n/en.ts';
+import { placeName } from '../../i18n/names.ts';
+
+export interface Places {
+  /** Returns the host id of a replica slot, or null if the slot is invalid. */
+  readonly hostAt: (slot: number) => string | null;
+  /** Returns the host id of replica `id` in the service that `slot` belongs to. */
+  readonly hostOf: (slot: number, id: number) => string | null;
+  readonly nameOf: (host: string | null) => string;
+}
+
+export function placesOf(words: Messages, scenario: Scenario): Places {
+  const services = Object.values(scenario.services).map(({ hosts }) => hosts);
+  const slots = services.flatMap((hosts) => hosts.map((host) => ({ host, hosts })));
+  const siteOf = new Map(scenario.hosts.map(({ id, site }) => [id, site]));
+  const alone = (site: string): boolean =>
+    scenario.hosts.filter((host) => host.site === site).length === 1;
+  return {
+    hostAt: (slot) => slots[slot]?.host ?? null,
+    hostOf: (slot, id) => (slots[slot]?.hosts ?? services[0])?.[id] ?? null,
+    nameOf: (host) => {
+      const site = siteOf.get(host ?? '') ?? '';
+      return placeName(words, alone(site) ? site : (host ?? ''));
+    },
+  };
+}

@@ -1,0 +1,183 @@
+/** Describes validation problems in a draft, file or link, using the editor's field names and display units. */
+import type { Scenario } from '../../engine/index.ts';
+import type { Problem } from '../../store/editor/draft.ts';
+import type { Notice } from '../../store/state/state.ts';
+import type { Messages } from '../../i18n/en.ts';
+import { count, exactSeconds } from '../../i18n/format.ts';
+import type { EditorMessages } from '../../i18n/load-editor.ts';
+import type { ProblemMessages } from '../../i18n/load-problems.ts';
+import { cutName, fibreName, personName, placeName } from '../../i18n/names.ts';
+import { fileWarningText, exactTime, problemText } from '../../i18n/problems.ts';
+import { revisionText } from '../../i18n/revisions.ts';
+import type { Amount, WarningLike } from '../../i18n/problems.ts';
+import { shownIn, unitOf } from './units.ts';
+import { wordsAt } from './words-at.ts';
+
+/** The message catalogues needed to describe validation problems. */
+export interface ProblemTextContext {
+  readonly words: Messages;
+  readonly says: EditorMessages;
+  readonly problems: ProblemMessages;
+}
+
+type Things = EditorMessages['things'];
+/** Returns the id of the list item that `path` points into, if it has one. */
+type NameOf = (path: string) => string | undefined;
+
+const NAMES: Readonly<Record<string, (words: Messages, id: string) => string>> = {
+  sites: placeName,
+  hosts: placeName,
+  fibres: fibreName,
+  clients: personName,
+  cuts: cutName,
+};
+
+const namesIn =
+  (draft: Scenario): NameOf =>
+  (path) => {
+    const [list = '', item] = path.split('.');
+    const parts = (draft as unknown as Record<string, unknown>)[list];
+    if (!Array.isArray(parts)) return undefined;
+    const id = (parts[Number(item)] as { readonly id?: unknown } | undefined)?.id;
+    return typeof id === 'string' && id !== '' ? id : undefined;
+  };
+
+/** Names the list item that `path` points into, e.g. "Cable causeway". Returns '' if there is none. */
+function thingAt(
+  { words, says: editorText }: Pick<ProblemTextContext, 'words' | 'says'>,
+  path: string,
+  nameOf: NameOf,
+) {
+  const [list = '', item] = path.split('.');
+  if (item === undefined || !Object.hasOwn(editorText.things, list)) return '';
+  const id = nameOf(path);
+  const named = id === undefined ? undefined : NAMES[list]?.(words, id);
+  const name = named ?? (/^\d+$/.test(item) ? String(Number(item) + 1) : item);
+  return editorText.things[list as keyof Things]({ name });
+}
+
+export const thingName = (
+  words: Messages,
+  editorText: EditorMessages,
+  draft: Scenario,
+  path: string,
+): string => thingAt({ words, says: editorText }, path, namesIn(draft));
+
+/** Returns the label key for a field of a custom operation, or null for any other path. */
+function ownFieldAt(path: string): keyof EditorMessages['ownFields'] | null {
+  const name = /\.change\.fields\.(\w+)$/.exec(path)?.[1];
+  if (name === undefined) return null;
+  if (name === 'to') return 'key';
+  return name === 'at' ? 'place' : name === 'count' ? 'count' : 'text';
+}
+
+/** Names a field, e.g. "Cable causeway, “At least, in ms”". Without a label, falls back to the item or the path. */
+function fieldName(context: ProblemTextContext, path: string, nameOf: NameOf): string {
+  const { says: editorText } = context;
+  if (Object.hasOwn(editorText.sections, path)) {
+    return `“${editorText.sections[path as keyof EditorMessages['sections']]}”`;
+  }
+  const own = ownFieldAt(path);
+  if (own !== null)
+    return editorText.names({
+      thing: thingAt(context, path, nameOf),
+      field: editorText.ownFields[own],
+    });
+  const label = path
+    .split('.')
+    .toReversed()
+    .map((part) => (part === 'keys' ? 'key' : part))
+    .find((part) => Object.hasOwn(editorText.fields, part));
+  const thing = thingAt(context, path, nameOf);
+  if (label === undefined) return thing || path;
+  const field = editorText.fields[label as keyof EditorMessages['fields']];
+  return thing === '' ? `“${field}”` : editorText.names({ thing, field });
+}
+
+/** Returns a formatter for the field at `path`, in display units (e.g. ms or s rather than microseconds). */
+const amountAt =
+  (path: string): Amount =>
+  (number, isTime) => {
+    const unit = unitOf(path);
+    if (unit === 'percent') return `${shownIn(unit, number)} %`;
+    if (unit === 'kB') return `${shownIn(unit, number)}\u00a0kB`;
+    return unit === 'none' && !isTime ? count(number) : exactTime(number);
+  };
+
+function describeProblem(
+  context: ProblemTextContext,
+  { kind, path, parameters }: Problem,
+  nameOf: NameOf,
+): string {
+  const { with: other, what } = parameters;
+  const { whats } = context.says;
+  const named = {
+    kind,
+    field: path === '' ? '' : fieldName(context, path, nameOf),
+    parameters: {
+      ...parameters,
+      ...(other !== undefined && { with: fieldName(context, String(other), nameOf) }),
+      ...(typeof what === 'string' &&
+        Object.hasOwn(whats, what) && { what: whats[what as keyof typeof whats] }),
+    },
+  };
+  return problemText(context.problems, named, amountAt(path));
+}
+
+export const draftProblemText = (
+  context: ProblemTextContext,
+  draft: Scenario,
+  problem: Problem,
+): string =>
+  describeProblem(
+    { ...context, says: wordsAt(context.says, draft, problem.path) },
+    problem,
+    namesIn(draft),
+  );
+
+/** Explains why a link or file was rejected: a readable sentence, followed by the field's raw path. */
+export function refusalText(context: ProblemTextContext, { parameters }: Notice): string {
+  const { kind, field, name, withName, line, column, ...rest } = parameters;
+  const path = String(field ?? '');
+  // In a run file, scenario paths have the prefix "scenario.".
+  const within = path.replace(/^scenario\./, '');
+  const nameOf: NameOf = (at) => {
+    const id = at === within ? name : withName;
+    return typeof id === 'string' ? id : undefined;
+  };
+  const problem = { kind: kind as Problem['kind'], path: within, parameters: rest };
+  const sentence = describeProblem(context, problem, nameOf);
+  const named = path === '' || sentence.includes(path) ? sentence : `${sentence} (${path})`;
+  if (line === undefined) return named;
+  const at = { line: String(line), column: String(column) };
+  const where = column === undefined ? context.problems.line(at) : context.problems.column(at);
+  return `${where.charAt(0).toUpperCase()}${where.slice(1)}: ${named}`;
+}
+
+export const scenarioWarningText = (
+  { words, problems }: ProblemTextContext,
+  warning: WarningLike,
+): string =>
+  fileWarningText(problems, warning, {
+    place: (id) => placeName(words, id),
+    fibre: (id) => fibreName(words, id),
+  });
+
+/** Returns the text of a notice about an opened link or file: an error, a warning or a revision mismatch. */
+export function openedText(context: ProblemTextContext, notice: Notice): string {
+  const { problems, says: editorText } = context;
+  if (notice.key === 'otherRevision') return revisionText(problems.revisions, notice.parameters);
+  if (notice.key === 'skipped') {
+    const { count: n, client, at } = notice.parameters;
+    const who = personName(context.words, String(client));
+    return problems.skipped({ n: Number(n), who, at: `${exactSeconds(Number(at))}\u00a0s` });
+  }
+  const { kind, others, ...parameters } = notice.parameters;
+  if (others === undefined) {
+    return problems[notice.key === 'link' ? 'link' : 'file']({
+      reason: refusalText(context, notice),
+    });
+  }
+  const first = scenarioWarningText(context, { kind: String(kind), parameters });
+  return problems.doubted({ first, others: String(others), editor: editorText.title });
+}

@@ -1,0 +1,49 @@
+/** Names the sides of a partition by city, even where each of a city's hosts is a site of its own. */
+import type { Scenario } from '../../engine/index.ts';
+import type { Messages } from '../../i18n/en.ts';
+import { list } from '../../i18n/format.ts';
+import { groupName, inGroupName, placeName } from '../../i18n/names.ts';
+
+/**
+ * Returns a function that maps a host's site to its city. Other sites, and all sites in a one-city scenario, map
+ * to themselves.
+ */
+export function cityIn({ sites, hosts }: Scenario): (place: string) => string {
+  const machines = new Set(hosts.map(({ site }) => site));
+  const cities = new Map(sites.map(({ id, region }) => [id, region]));
+  const isOne = new Set(cities.values()).size < 2;
+  return (place) => (isOne || !machines.has(place) ? place : (cities.get(place) ?? place));
+}
+
+export const hasCities = ({ sites }: Scenario): boolean =>
+  new Set(sites.flatMap(({ region }) => region ?? [])).size > 1;
+
+/** True if a partition can split a city: there are several cities and one has several hosts. */
+export const hasTornCities = (scenario: Scenario): boolean => {
+  const cityOf = cityIn(scenario);
+  const cities = scenario.hosts.map(({ site }) => cityOf(site));
+  return hasCities(scenario) && new Set(cities).size < cities.length;
+};
+
+/** Names partition sides, with host counts for split cities, e.g. "Delhi, Bengaluru and Mumbai (1/3)". */
+export function sideName(
+  words: Messages,
+  scenario: Scenario,
+  ids: readonly string[],
+  within: 'title' | 'sentence' = 'title',
+): string {
+  const nameOf = within === 'title' ? groupName : inGroupName;
+  if (!hasCities(scenario)) return nameOf(words, ...ids);
+  const cityOf = cityIn(scenario);
+  const names = ids.flatMap((id) => {
+    const places = id.split('+');
+    if (places.length === 1) return nameOf(words, id);
+    return [...new Set(places.map(cityOf))].map((city) => {
+      const machines = scenario.hosts.filter(({ site }) => cityOf(site) === city);
+      const here = machines.filter(({ site }) => places.includes(site) || places.includes(city));
+      const name = placeName(words, city);
+      return here.length === machines.length ? name : `${name} (${here.length}/${machines.length})`;
+    });
+  });
+  return list(names, words.and);
+}

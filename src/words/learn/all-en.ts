@@ -1,6 +1,0 @@
-/** One file to fetch. */
-import { en as card } from '../card/en.ts';
-import { figures, en as lessons } from '../lessons/en.ts';
-import { en as around } from './en.ts';
-
-export const all = { ...around, ...card, lessons, figures };

@@ -1,6 +1,0 @@
-/** One file to fetch. */
-import { hi as card } from '../card/hi.ts';
-import { figures, hi as lessons } from '../lessons/hi.ts';
-import { hi as around } from './hi.ts';
-
-export const all = { ...around, ...card, lessons, figures };

@@ -1,0 +1,34 @@
+/** Runs an experiment's simulations and posts intermediate results periodically. */
+import { EXPERIMENTS, estimateRows, customExperiment, runExperiment } from '../../engine/index.ts';
+import type { CustomQuorumSystem, ExperimentSample } from '../../engine/index.ts';
+import type { FromTrial, MeasureQuestion } from './messages.ts';
+
+const REPORT_EVERY_MS = 250;
+/** Results are recomputed for each report, so wait this many times as long as that took before the next. */
+const BACKOFF_FACTOR = 10;
+
+export function measureExperiment(
+  { experiment: asked }: MeasureQuestion,
+  post: (message: FromTrial) => void,
+  wallMs: () => number,
+): void {
+  const experiment = experimentOf(asked);
+  const samples: ExperimentSample[] = [];
+  let nextMs = 0;
+  for (let runs = 1; runs <= experiment.runs; runs++) {
+    samples.push(runExperiment(experiment, runs));
+    const beganMs = wallMs();
+    const over = runs === experiment.runs;
+    if (!over && beganMs < nextMs) continue;
+    post({ kind: 'measured', runs, measured: estimateRows(experiment, samples), over });
+    const endedMs = wallMs();
+    nextMs = endedMs + Math.max(REPORT_EVERY_MS, BACKOFF_FACTOR * (endedMs - beganMs));
+  }
+}
+
+function experimentOf(asked: string | CustomQuorumSystem) {
+  if (typeof asked !== 'string') return customExperiment(asked);
+  const experiment = EXPERIMENTS.find(({ id }) => id === asked);
+  if (!experiment) throw new Error(`no experiment is called ${asked}`);
+  return experiment;
+}

@@ -1,0 +1,102 @@
+/** A consistency model report prepared for the page, with each proof converted to an explanation. */
+import {
+  isRegisterAt,
+  modelReportOf,
+  modelReportOfRecorded,
+  modelReportOfTransactions,
+  operationsOf,
+  transactionsOf,
+} from '../../engine/index.ts';
+import type {
+  ConsistencyModel,
+  ReplicaConvergence,
+  ModelReport,
+  OperationRecord,
+  ModelProof,
+  RecordedOperation,
+  ModelResult,
+  Scenario,
+} from '../../engine/index.ts';
+import { explainCausal, explainTransactions } from '../../history-io/explain.ts';
+import type { Explanation } from '../../history-io/explain.ts';
+import type { JudgedRecord } from '../../history-io/check.ts';
+import { isUnchecked } from '../../history-io/models.ts';
+import type { ReadRecord } from '../../history-io/record.ts';
+
+export interface ExplainedModelResult extends Omit<ModelResult, 'proof'> {
+  readonly explanation: Explanation | null;
+}
+
+export interface ExplainedModelReport extends Omit<ModelReport, 'rungs'> {
+  readonly rungs: Readonly<Record<ConsistencyModel, ExplainedModelResult>>;
+}
+
+/** Builds the model report for the current run. Operations carry no values, because the page describes them itself. */
+export function explainedReportOfRun(
+  all: readonly OperationRecord[],
+  { services }: Pick<Scenario, 'services'>,
+  copies: ReplicaConvergence,
+): ExplainedModelReport {
+  // The models apply only to registers, so skip other operations.
+  const positions = [...all.keys()].filter((at) => {
+    const { service, op } = all[at]!;
+    return isRegisterAt(services[service]!, op.key);
+  });
+  const history = positions.length === all.length ? all : positions.map((at) => all[at]!);
+  const operations = history.map(
+    ({ process, op, invokedIndex, finishedIndex }, at): RecordedOperation => ({
+      index: positions[at]!,
+      process,
+      f: op.f,
+      key: op.key,
+      asked: null,
+      answered: null,
+      type: 'ok',
+      call: invokedIndex,
+      end: finishedIndex < 0 ? Infinity : finishedIndex,
+    }),
+  );
+  const report = withExplanations(modelReportOf(history, { copies }), (proof) =>
+    explainCausal(proof, operations),
+  );
+  if (history === all) return report;
+  const rungs = Object.entries(report.rungs).map(([model, rung]) => [
+    model,
+    { ...rung, operations: rung.operations.map((at) => positions[at]!) },
+  ]);
+  return { ...report, rungs: Object.fromEntries(rungs) as ExplainedModelReport['rungs'] };
+}
+
+/** Builds the model report for an imported history. Null if it is unreadable or not of registers. */
+export function explainedReportOfImported(
+  record: ReadRecord,
+  judged: JudgedRecord,
+): ExplainedModelReport | null {
+  if (record.kind === 'transactions') {
+    const transactions = transactionsOf(record.sessions);
+    const explain = (proof: ModelProof): Explanation => explainTransactions(proof, transactions);
+    return withExplanations(modelReportOfTransactions(transactions), explain);
+  }
+  if (record.kind === 'broken' || judged.kind !== 'history') return null;
+  const { judgement, explanation, init } = judged;
+  const { model } = judgement;
+  if (model === 'causal' || isUnchecked(model)) return null;
+  const report = modelReportOfRecorded({ ...record.history, init }, { ...judgement, model });
+  const operations = operationsOf(record.history.events);
+  const found = report && withExplanations(report, (proof) => explainCausal(proof, operations));
+  if (!found) return null;
+  // Reuse the explanation from the linearizability check that has already run.
+  const linearizable = { ...found.rungs.linearizable, explanation };
+  return { ...found, rungs: { ...found.rungs, linearizable } };
+}
+
+function withExplanations(
+  { rungs, ...rest }: ModelReport,
+  explain: (proof: ModelProof) => Explanation,
+): ExplainedModelReport {
+  const explained = Object.entries(rungs).map(([model, { proof, ...rung }]) => [
+    model,
+    { ...rung, explanation: proof && explain(proof) },
+  ]);
+  return { ...rest, rungs: Object.fromEntries(explained) as ExplainedModelReport['rungs'] };
+}

@@ -1,0 +1,108 @@
+/**
+ * Checks the histories in a file of any size: reads it in chunks, discards each history once checked, and posts
+ * progress periodically.
+ */
+import { StreamingDecoder } from '../../scenario-io/decode.ts';
+import { findingOf, judgeRecord } from '../../history-io/check.ts';
+import { RecordReader } from '../../history-io/reader.ts';
+import type { ReadRecord } from '../../history-io/record.ts';
+import type { FileQuestion, HistoryFinding, FromJudge, JudgedHistory } from './messages.ts';
+import { explainedReportOfImported } from './explained-report.ts';
+import { invariantsOfImported } from './invariant-results.ts';
+
+export interface JudgePorts {
+  readonly post: (message: FromJudge) => void;
+  readonly wallMs: () => number;
+}
+
+/** Bytes read per chunk. */
+const PIECE = 2 ** 20;
+const REPORT_EVERY_MS = 100;
+/** Maximum histories per message, so that the page can process a message between two frames. */
+const BATCH_SIZE = 100;
+/** Only this many histories are reported per verdict; the rest are just counted. */
+const MAX_REPORTED = 1000;
+
+/** Buffers results that have not been posted to the page yet. */
+class ProgressReporter {
+  private readonly ports: JudgePorts;
+  private readonly counts: Record<HistoryFinding, number> = {
+    violated: 0,
+    broken: 0,
+    unknown: 0,
+    ok: 0,
+  };
+  private histories: JudgedHistory[] = [];
+  private lastPostMs: number;
+  read = 0;
+
+  constructor(ports: JudgePorts) {
+    this.ports = ports;
+    this.lastPostMs = ports.wallMs();
+  }
+
+  add(history: JudgedHistory): void {
+    const { finding } = history;
+    if (this.counts[finding]++ < MAX_REPORTED) this.histories.push(history);
+  }
+
+  /** Posts if the interval has passed or the batch is full. Throttled, because each message costs the page time. */
+  report(explained: number): void {
+    const isDue = this.ports.wallMs() - this.lastPostMs >= REPORT_EVERY_MS;
+    if (isDue || this.histories.length >= BATCH_SIZE) this.flush(explained);
+  }
+
+  flush(explained: number): void {
+    const { histories, counts, read } = this;
+    this.histories = [];
+    this.lastPostMs = this.ports.wallMs();
+    this.ports.post({ kind: 'judged', histories, counts: { ...counts }, read, explained });
+  }
+}
+
+export async function judgeFile(question: FileQuestion, ports: JudgePorts): Promise<void> {
+  const { file, name, model, only } = question;
+  const reader = new RecordReader({ name, format: null, model });
+  const progress = new ProgressReporter(ports);
+  let place = 0;
+  const judge = (records: readonly ReadRecord[]): void => {
+    for (const record of records) {
+      const here = place++;
+      if (only !== null && only !== here) continue;
+      const judged = judgeRecord(record, { progress: (share) => progress.report(share) });
+      const fits = record.kind === 'history' ? record.fits : [];
+      progress.add({ place: here, finding: findingOf(judged), judged, fits });
+      progress.report(0);
+      if (only === null) continue;
+      const rules = record.kind === 'history' ? invariantsOfImported(record.history) : [];
+      ports.post({
+        kind: 'promises',
+        promises: { ladder: explainedReportOfImported(record, judged), rules },
+      });
+    }
+  };
+  try {
+    for await (const text of piecesOf(file, (share) => (progress.read = share))) {
+      judge(reader.push(text));
+      progress.report(0);
+      if (only !== null && place > only) break;
+    }
+    if (only === null || place <= only) judge(reader.end());
+    progress.flush(1);
+    ports.post({ kind: 'done' });
+  } catch (error) {
+    // A DOMException means that the file was moved or its disk removed; any other error is our bug.
+    const why = error instanceof DOMException ? 'unreadable' : 'broke';
+    ports.post({ kind: 'failed', why, detail: String(error) });
+  }
+}
+
+async function* piecesOf(file: Blob, reads: (share: number) => void): AsyncGenerator<string> {
+  const decoder = new StreamingDecoder();
+  for (let from = 0; from < file.size; from += PIECE) {
+    const bytes = await file.slice(from, from + PIECE).arrayBuffer();
+    reads(Math.min(1, (from + PIECE) / file.size));
+    yield decoder.push(new Uint8Array(bytes));
+  }
+  yield decoder.end();
+}

@@ -1,0 +1,48 @@
+/** Business invariant results prepared for the page: the first violation and the operations that show it. */
+import { domainOfRun, judgeRecordedDomain, operationsOf } from '../../engine/index.ts';
+import type { DomainJudged, RecordedHistory, Simulation, Verdict } from '../../engine/index.ts';
+import { operationDescriber } from '../../history-io/explain.ts';
+import type { ExplainedRecordOperation } from '../../history-io/explain.ts';
+
+export type DomainInvariantKey = keyof DomainJudged;
+type First = NonNullable<NonNullable<DomainJudged[DomainInvariantKey]>['first']>;
+
+export interface InvariantReport {
+  readonly rule: DomainInvariantKey;
+  readonly verdict: Verdict;
+  /** Number of replies or elements checked against the invariant. */
+  readonly checked: number;
+  readonly first: Pick<First, 'kind' | 'of' | 'found' | 'expected'> | null;
+  /** History indices of the operations that show the first violation. */
+  readonly operations: readonly number[];
+  /** Details of those operations for an imported history; empty for a simulated run. */
+  readonly told: readonly ExplainedRecordOperation[];
+}
+
+export function invariantsOfRun(
+  run: Pick<Simulation, 'history' | 'scenario'>,
+): readonly InvariantReport[] {
+  return toReports(domainOfRun(run), () => []);
+}
+
+export function invariantsOfImported(history: RecordedHistory): readonly InvariantReport[] {
+  const describe = operationDescriber(operationsOf(history.events));
+  return toReports(judgeRecordedDomain(history), (places) => places.map(describe));
+}
+
+function toReports(
+  judged: DomainJudged,
+  describe: (places: readonly number[]) => readonly ExplainedRecordOperation[],
+): readonly InvariantReport[] {
+  return Object.entries(judged).map(([rule, { verdict, checked, first }]) => {
+    const operations = first ? [...first.blame, first.at] : [];
+    return {
+      rule: rule as DomainInvariantKey,
+      verdict,
+      checked,
+      first,
+      operations,
+      told: describe(operations),
+    };
+  });
+}

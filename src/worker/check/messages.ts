@@ -1,0 +1,83 @@
+/**
+ * Messages between the page and a checker worker. It is a separate worker, so it blocks neither the page nor the
+ * simulation. It handles one request at a time and is cancelled by closing it.
+ */
+import type {
+  ReplicaConvergence,
+  OperationRecord,
+  RecordedModel,
+  Run,
+  Scenario,
+  Verdict,
+} from '../../engine/index.ts';
+import type { Explanation } from '../../history-io/explain.ts';
+import type { JudgedRecord } from '../../history-io/check.ts';
+import type { WrittenFormat } from '../../history-io/write.ts';
+import type { ListDelta } from '../run/slice-delta.ts';
+import type { ExplainedModelReport } from './explained-report.ts';
+import type { InvariantReport } from './invariant-results.ts';
+
+export type { Explanation, JudgedRecord, WrittenFormat };
+
+/** The verdict on one history of a file; `broken` if it could not be parsed. */
+export type HistoryFinding = Verdict | 'broken';
+
+/** Request to check the histories in a file. */
+export interface FileQuestion {
+  readonly kind: 'file';
+  readonly file: Blob;
+  readonly name: string;
+  /** The model to check against. Null means the one that the file declares or its operations suggest. */
+  readonly model: RecordedModel | null;
+  /** Index of one history to check against every consistency model, or null to check all histories. */
+  readonly only: number | null;
+}
+
+export type ToJudge =
+  | FileQuestion
+  /** Incremental update of the current run's operations, for later requests to use. */
+  | { readonly kind: 'operations'; readonly news: ListDelta<OperationRecord> }
+  /** Request to export the current run's client history as a file. */
+  | {
+      readonly kind: 'write';
+      readonly scenario: Scenario;
+      readonly run: Run;
+      readonly format: WrittenFormat;
+    }
+  /** Request to check the current run against every consistency model. */
+  | { readonly kind: 'climb'; readonly copies: ReplicaConvergence; readonly scenario: Scenario };
+
+export interface JudgedHistory {
+  /** The history's index in the file, from 0. */
+  readonly place: number;
+  readonly finding: HistoryFinding;
+  readonly judged: JudgedRecord;
+  /** All models that support the history's operations, if no model was specified. Otherwise empty. */
+  readonly fits: readonly RecordedModel[];
+}
+
+/** A history's results for the consistency models and the business invariants. */
+export interface HistoryReport {
+  /** Results per consistency model. Null if the history is not of registers, which the models require. */
+  readonly ladder: ExplainedModelReport | null;
+  readonly rules: readonly InvariantReport[];
+}
+
+/** Why a check failed: the file could not be read, or the checker threw. */
+export type CheckFailure = 'unreadable' | 'broke';
+
+export type FromJudge =
+  | {
+      readonly kind: 'judged';
+      /** Histories checked since the last message, up to a cap per verdict. */
+      readonly histories: readonly JudgedHistory[];
+      /** Running totals per verdict. */
+      readonly counts: Readonly<Record<HistoryFinding, number>>;
+      /** Progress from 0 to 1: how much of the file is read, and how much of the current history is explained. */
+      readonly read: number;
+      readonly explained: number;
+    }
+  | { readonly kind: 'promises'; readonly promises: HistoryReport }
+  | { readonly kind: 'done' }
+  | { readonly kind: 'written'; readonly text: Blob }
+  | { readonly kind: 'failed'; readonly why: CheckFailure; readonly detail: string };

@@ -1,0 +1,36 @@
+/** The checker's message handling, independent of the Worker API. It retains the current run's history. */
+import type { OperationRecord } from '../../engine/index.ts';
+import { runText } from '../../history-io/run-histories.ts';
+import { judgeFile } from './file.ts';
+import type { JudgePorts } from './file.ts';
+import type { ToJudge } from './messages.ts';
+import { applyListDelta } from '../run/slice-delta.ts';
+import { explainedReportOfRun } from './explained-report.ts';
+import { invariantsOfRun } from './invariant-results.ts';
+
+/** Returns the handler for messages from the page. */
+export function serveJudge(ports: JudgePorts): (message: ToJudge) => void {
+  let history: readonly OperationRecord[] = [];
+  return (message) => {
+    switch (message.kind) {
+      case 'file':
+        void judgeFile(message, ports);
+        return;
+      case 'operations':
+        history = applyListDelta(history, message.news);
+        return;
+      case 'write': {
+        const { scenario, run, format } = message;
+        const text = runText({ scenario, run, history }, format);
+        ports.post({ kind: 'written', text: new Blob([text]) });
+        return;
+      }
+      case 'climb': {
+        const { copies, scenario } = message;
+        const ladder = explainedReportOfRun(history, scenario, copies);
+        const rules = invariantsOfRun({ history, scenario });
+        ports.post({ kind: 'promises', promises: { ladder, rules } });
+      }
+    }
+  };
+}

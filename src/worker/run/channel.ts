@@ -1,0 +1,26 @@
+import { closeWorker } from '../base/lifeline.ts';
+import { Worker } from '../base/trusted.ts';
+import type { FromWorker, ToWorker } from './messages.ts';
+
+/** The page's connection to an engine worker. */
+export interface WorkerChannel {
+  readonly post: (message: ToWorker, transfer: ArrayBuffer[]) => void;
+  readonly close: () => void;
+}
+
+/** Opens a channel. `onMessage` receives the worker's messages; `died` is called if the worker crashes. */
+export type OpenChannel = (
+  onMessage: (message: FromWorker) => void,
+  died: () => void,
+) => WorkerChannel;
+
+/** Starts the real engine worker. Its URL is relative to this file, so the app works under any base path. */
+export const openWorker: OpenChannel = (onMessage, died) => {
+  const worker = new Worker(new URL('./engine.worker.ts', import.meta.url), { type: 'module' });
+  worker.addEventListener('message', (event: MessageEvent<FromWorker>) => onMessage(event.data));
+  worker.addEventListener('error', died);
+  return {
+    post: (message, transfer) => worker.postMessage(message, transfer),
+    close: () => closeWorker(worker),
+  };
+};

@@ -1,0 +1,46 @@
+/**
+ * Delta encoding of the event log from worker to page. Lines are only appended or get a higher count, so only new
+ * and changed ones are sent.
+ */
+import type { LogEvent } from '../../engine/index.ts';
+import type { Feed } from './slice-types.ts';
+
+export interface FeedDelta {
+  /** Serial number of the oldest line retained. */
+  readonly from: number;
+  readonly length: number;
+  /** Lines that are new or changed since the previous delta. */
+  readonly changed: readonly LogEvent[];
+}
+
+/** The worker's side of the delta encoding; one per hosted run. */
+export class FeedSender {
+  private sent = new Map<number, LogEvent>();
+
+  pack(lines: readonly LogEvent[]): FeedDelta {
+    const changed = lines.filter((line) => this.sent.get(line.serial) !== line);
+    this.sent = new Map(lines.map((line) => [line.serial, line]));
+    return { from: lines[0]?.serial ?? 0, length: lines.length, changed };
+  }
+
+  /** Resets the delta state after the page has closed the log and discarded its lines. */
+  forget(): void {
+    this.sent = new Map();
+  }
+}
+
+/** The page's side of the delta encoding. Recreated for each run and each time the log is opened. */
+export class FeedReceiver {
+  private lines = new Map<number, LogEvent>();
+
+  unpack({ from, length, changed }: FeedDelta): Feed {
+    const news = new Map(changed.map((line) => [line.serial, line]));
+    const lines: LogEvent[] = [];
+    for (let serial = from; serial < from + length; serial++) {
+      const line = news.get(serial) ?? this.lines.get(serial);
+      if (line) lines.push(line);
+    }
+    this.lines = new Map(lines.map((line) => [line.serial, line]));
+    return { from, lines };
+  }
+}

@@ -1,0 +1,203 @@
+/**
+ * The page's focus: one service, and those of its keys that hold the same kind of value. All wallets are one kind;
+ * a station's minutes and platform are two, as are likes and seats.
+ */
+import type {
+  ClientSettings,
+  Key,
+  KeySettings,
+  OperationRecord,
+  Scenario,
+  ServiceSettings,
+  ValueUnit,
+} from '../../engine/index.ts';
+
+/** The kind of value that a key holds, for display. */
+export type StoredValueKind = 'rupees' | ValueUnit | 'count' | 'board' | 'list' | 'text';
+
+export interface Focus {
+  readonly service: string;
+  readonly key: Key;
+  readonly settings: ServiceSettings;
+  readonly kept: StoredValueKind;
+  /** True for a public display board, which shows what a read returns rather than what its replica stores. */
+  readonly isBoard: boolean;
+  /** True if concurrent versions are merged (a CRDT), so that a version has no single writer. */
+  readonly merges: boolean;
+  /** It keeps operations that call other services, and no value of its own. */
+  readonly isFlow: boolean;
+  /** A flow whose requests name a payee. */
+  readonly isTransfer: boolean;
+  /** Its clients ask flows at other services, such as card terminals, which call it. */
+  readonly isBehindFlows: boolean;
+  /** Its value is the sum of its writes, so each host's part of it can be shown. */
+  readonly addsUp: boolean;
+  /** The checker judges the order of its answers: it neither merges nor keeps each change by itself. */
+  readonly isRegister: boolean;
+  /** What is checked of its money: that none is created, or that the ledger agrees with the answers. */
+  readonly audit: 'moneyCreated' | 'reconciliation' | undefined;
+  /** It approves first and reconciles later: a ledger, a clearing centre, or an account behind flows. */
+  readonly hasFrontServices: boolean;
+}
+
+/** The change that clients make to each kind of value, or null if there is no standard one. */
+export const CHANGES: Readonly<Record<StoredValueKind, 'pay' | 'add' | 'set' | null>> = {
+  rupees: 'pay',
+  seats: 'pay',
+  likes: 'add',
+  count: 'add',
+  minutes: 'set',
+  platform: 'set',
+  board: 'set',
+  // Lists and texts have their own custom operations.
+  list: null,
+  text: null,
+};
+
+const BARE = {
+  counter: 'count',
+  board: 'board',
+  wallet: 'rupees',
+  set: 'list',
+  shares: 'count',
+  text: 'text',
+  account: 'rupees',
+  payments: 'rupees',
+  saga: 'rupees',
+  'two-phase': 'rupees',
+  ledger: 'rupees',
+  terminal: 'rupees',
+  orders: 'rupees',
+  clearing: 'rupees',
+  flow: 'rupees',
+} as const;
+
+const AUDITS: Readonly<Record<string, Focus['audit']>> = {
+  payments: 'moneyCreated',
+  saga: 'moneyCreated',
+  'two-phase': 'moneyCreated',
+  flow: 'moneyCreated',
+  ledger: 'reconciliation',
+  clearing: 'reconciliation',
+};
+
+/** The kinds that keep each change by itself. */
+const LOGGED = /^(account|payments|saga|two-phase|terminal|orders|clearing|flow)$/;
+
+/** Returns a key's settings by longest prefix match in `keys`, as the engine does. */
+function groupOf({ keys }: Pick<ServiceSettings, 'keys'>, key: Key): KeySettings | undefined {
+  const [group] = Object.entries(keys ?? {})
+    .filter(([beginning]) => key.startsWith(beginning))
+    .toSorted(([a], [b]) => b.length - a.length);
+  return group?.[1];
+}
+
+export function valueKindOfKey(settings: Pick<ServiceSettings, 'keys'>, key: Key): StoredValueKind {
+  const group = groupOf(settings, key);
+  return group ? (group.unit ?? BARE[group.kind]) : 'rupees';
+}
+
+const FLOWS = /^(?:payments|saga|two-phase|terminal|orders|flow)$/;
+const TRANSFERS = /^(?:payments|saga|two-phase)$/;
+const SUMS = /^(?:counter|shares|ledger|account|clearing)$/;
+
+export const isFlow = (settings: Pick<ServiceSettings, 'keys'>, key: Key): boolean =>
+  FLOWS.test(groupOf(settings, key)?.kind ?? '');
+
+function focusFor(services: Scenario['services'], service: string, key: Key): Focus {
+  const settings = services[service]!;
+  const { kind, flow, join = 'last-writer' } = groupOf(settings, key) ?? {};
+  const isBehindFlows =
+    key.startsWith(`${service}:`) &&
+    !isFlow(settings, key) &&
+    Object.values(services).some((one) => isFlow(one, key));
+  return {
+    service,
+    key,
+    settings,
+    kept: valueKindOfKey(settings, key),
+    isBoard: kind === 'board',
+    merges: join !== 'last-writer',
+    isFlow: isFlow(settings, key),
+    isTransfer: flow?.request === 'pay-to' || TRANSFERS.test(kind ?? ''),
+    isBehindFlows,
+    addsUp: SUMS.test(kind ?? ''),
+    hasFrontServices: isBehindFlows || kind === 'ledger' || kind === 'clearing',
+    isRegister: join === 'last-writer' && !LOGGED.test(kind ?? ''),
+    audit: isBehindFlows ? 'reconciliation' : kind && AUDITS[kind],
+  };
+}
+
+export function focusOf({ services, clients, shown }: Scenario): Focus {
+  const service = shown?.service ?? Object.keys(services)[0] ?? '';
+  const settings = services[service];
+  if (!settings) throw new Error('a scenario has at least one service');
+  const owner = clients.find((one) => one.key !== undefined && one.service === service);
+  const key = shown?.key ?? owner?.key ?? Object.keys(settings.initial)[0] ?? '';
+  return focusFor(services, service, key);
+}
+
+/** Returns the scenario focused on `shown`, or unchanged if it has no such service and key. */
+export const withFocus = (scenario: Scenario, shown: Scenario['shown'] | null): Scenario =>
+  shown && scenario.services[shown.service]?.initial[shown.key] !== undefined
+    ? { ...scenario, shown }
+    : scenario;
+
+/** True if all services hold only wallets. The page then treats them as one and shows all their clients. */
+const areAllWallets = ({ services }: Scenario): boolean =>
+  Object.values(services).every(({ keys }) => keys === undefined);
+
+/** Returns the possible focuses: for each service, one key per kind of value. */
+export const focusOptions = (scenario: Scenario): readonly Focus[] =>
+  areAllWallets(scenario) || focusOf(scenario).isTransfer
+    ? [focusOf(scenario)]
+    : allFocusOptions(scenario);
+
+const allFocusOptions = ({ services }: Scenario): readonly Focus[] =>
+  Object.entries(services).flatMap(([service, settings]) => {
+    const seen = new Map<StoredValueKind, Focus>();
+    for (const key of Object.keys(settings.initial)) {
+      const option = focusFor(services, service, key);
+      // Terminals and order books are shown with the service that holds their accounts, not separately.
+      const isFrontEnd = /terminal|orders/.test(groupOf(settings, key)?.kind ?? '');
+      if (!isFrontEnd && !seen.has(option.kept)) seen.set(option.kept, option);
+    }
+    return [...seen.values()];
+  });
+
+/** True if a request goes to the focused service, directly or through a terminal or order book. */
+const isAsked = ({ service, hasFrontServices }: Focus, asked: string, key: Key): boolean =>
+  asked === service || (hasFrontServices && key.startsWith(`${service}:`));
+
+/**
+ * Returns the key that a phone uses: its own if that holds the focused kind of value, else the focused key. Null
+ * if the client is not a phone of the focused service.
+ */
+export function phoneKeyOf(scenario: Scenario, focus: Focus, client: ClientSettings): Key | null {
+  const { key, settings, kept: valueKind } = focus;
+  if (client.key === undefined || client.workload) return null;
+  if (areAllWallets(scenario)) return client.key;
+  if (!isAsked(focus, client.service, client.key)) return null;
+  return valueKindOfKey(settings, client.key) === valueKind ? client.key : key;
+}
+
+/** Returns a predicate for operations that concern the focus. */
+export function isAbout(focus: Focus) {
+  const { has } = partOf(focus);
+  return (one: Pick<OperationRecord, 'service' | 'op'>): boolean =>
+    isAsked(focus, one.service, one.op.key) && has(one.op.key);
+}
+
+/** Returns the filter that restricts measurements to the focused keys. */
+export const partOf = ({ service, settings, kept: valueKind, hasFrontServices }: Focus) => ({
+  service,
+  hasFrontServices,
+  has: (key: Key): boolean => valueKindOfKey(settings, key) === valueKind,
+});
+
+/** Returns the filter for the keys that the page measures, or undefined for all keys. */
+export function measuredPart(scenario: Scenario): ReturnType<typeof partOf> | undefined {
+  const focus = focusOf(scenario);
+  const isPart = focus.merges || focus.hasFrontServices || focusOptions(scenario).length > 1;
+  return isPart ? partOf(focus) : undefined;
+}

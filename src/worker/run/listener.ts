@@ -1,0 +1,25 @@
+/** Callbacks through which `EngineClient` reports a run's events to the page. */
+import type { Micros, Scenario } from '../../engine/index.ts';
+import type { Frame } from './frame.ts';
+import type { Acted, RunFailure, RunQueryResult, Outlook } from './messages.ts';
+import type { Metrics } from './metrics.ts';
+import type { Feed, ServiceInspection, RunSummary } from './slice-types.ts';
+
+export interface EngineListener {
+  readonly onLoaded: (scenario: Scenario) => void;
+  readonly onFrame: (frame: Frame, outlook: Outlook, settled: boolean) => void;
+  readonly onSlice: (slice: RunSummary) => void;
+  readonly onFeed: (feed: Feed) => void;
+  readonly onInside: (inside: ServiceInspection) => void;
+  readonly onActed: (acted: Acted) => void;
+  /** Reports progress while seeking: the simulation has reached `time`, but not yet the target. */
+  readonly onReached: (time: Micros, metrics?: Metrics) => void;
+  /** Delivers the result of a query about the current run. */
+  readonly onFound: (found: RunQueryResult) => void;
+  /** Called after a silent or dead worker was replaced. */
+  readonly onReplaced: () => void;
+  /** Called if the current run cannot be simulated further, or code that it needs failed to load. */
+  readonly onRunFailed: (detail: string, why: RunFailure) => void;
+  /** Called if workers are unavailable or keep crashing. */
+  readonly onTrouble: (kind: 'noWorker' | 'crashed', detail: string) => void;
+}

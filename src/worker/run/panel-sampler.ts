@@ -1,0 +1,48 @@
+/**
+ * Samples data for an open panel from the displayed simulation, at most five times a second and never while the
+ * panel is closed.
+ */
+import type { Micros, Simulation } from '../../engine/index.ts';
+
+const SAMPLE_EVERY_MS = 200;
+
+export class PanelSampler<T> {
+  private readonly take: (simulation: Simulation) => T;
+  private isOpen = false;
+  private sampledAt: Micros = -1;
+  private sampledMs = -Infinity;
+
+  constructor(take: (simulation: Simulation) => T) {
+    this.take = take;
+  }
+
+  open(open: boolean): void {
+    if (open === this.isOpen) return;
+    this.isOpen = open;
+    this.sampledAt = -1;
+    this.sampledMs = -Infinity;
+  }
+
+  /** Invalidates the last sample after the run has changed. */
+  forget(): void {
+    this.sampledAt = -1;
+  }
+
+  /**
+   * Returns a new sample. Null if the panel is closed, this time was already sampled, or the last sample is too
+   * recent.
+   */
+  sample(simulation: Simulation, wallMs: () => number): T | null {
+    if (this.settled(simulation.now)) return null;
+    const now = wallMs();
+    if (now - this.sampledMs < SAMPLE_EVERY_MS) return null;
+    this.sampledMs = now;
+    this.sampledAt = simulation.now;
+    return this.take(simulation);
+  }
+
+  /** True if no sample is outstanding for `now`. */
+  settled(now: Micros): boolean {
+    return !this.isOpen || this.sampledAt === now;
+  }
+}

@@ -1,0 +1,198 @@
+/**
+ * Answers the timeline's queries: event counts, the next step, and comparison with another branch. Lazy-loaded
+ * with the first query. Long work is time-sliced and never affects the displayed run.
+ */
+import { casesOf, evaluate } from '../../engine/internal.ts';
+import type { CaseGroup, Reading } from '../../engine/internal.ts';
+import type { Micros, Run, Simulation } from '../../engine/index.ts';
+import { differences } from './differences.ts';
+import { createSimulation } from './full-engine.ts';
+import type { RunQueryResult, RunQuery, RunCheckpoint } from './messages.ts';
+import { OtherRunCache } from './other-runs.ts';
+import { shownKey } from './picture.ts';
+import { RunHost, STRIDE } from './run-host.ts';
+import type { HostPorts } from './run-host.ts';
+import { StepKeeper, StepReader, stepCounts, nextStep, stepsOf } from './steps.ts';
+
+/** How far beyond the latest time shown a forward step is searched for. */
+const SEARCHED: Micros = 60_000_000;
+/** Simulated time between checks during that search. */
+const LOOK_EVERY: Micros = 250_000;
+/** Wall time after which simulating the compared run yields. */
+const HALT_MS = 4;
+
+type Report = (found: RunQueryResult) => void;
+/** A job that yields wherever it can be suspended or abandoned. */
+type Work = Generator<undefined, void, undefined>;
+/** A query in progress, and the run as it was when the query began. */
+interface Job {
+  readonly run: Run;
+  readonly work: Work;
+}
+type Of<Kind extends RunQuery['kind']> = Extract<RunQuery, { readonly kind: Kind }>;
+
+/** Returns a string of all replicas' current versions of the displayed key, for comparison. */
+function versionsIn(simulation: Simulation): string {
+  const key = shownKey(simulation.scenario);
+  return simulation.replicas.map(({ slot }) => simulation.held(slot, key)?.id).join();
+}
+
+/** Runs the queries of one hosted run. */
+export class QueryRunner {
+  private readonly host: RunHost;
+  private readonly ports: HostPorts;
+  private readonly report: Report;
+  /** At most one job per kind: a newer query replaces the previous one. */
+  private readonly jobs = new Map<RunQuery['kind'], Job>();
+  /** The branch compared last, cached because the next query is likely about it at another time. */
+  private other: { readonly branch: number; readonly host: RunHost } | null = null;
+  /** Cached step times for the timeline's counts, which are requested repeatedly during playback. */
+  private marked: { readonly run: Run; readonly steps: StepKeeper; until: Micros } | null = null;
+  private readonly otherRuns = new OtherRunCache();
+
+  constructor(host: RunHost, ports: HostPorts, report: Report) {
+    this.host = host;
+    this.ports = ports;
+    this.report = report;
+  }
+
+  begin(query: RunQuery): void {
+    if (query.kind === 'no-step') this.jobs.delete('step');
+    else this.jobs.set(query.kind, { run: this.host.tape.run, work: this.answer(query) });
+  }
+
+  /** Works on the pending queries for about `budgetMs`. Returns false when none is left. */
+  work(budgetMs: number): boolean {
+    const { run } = this.host.tape;
+    for (const [kind, job] of this.jobs) {
+      let more = false;
+      try {
+        // Drop the job if an intervention has changed the run; the page will ask again.
+        more = job.run === run && this.goOn(job.work, budgetMs / this.jobs.size);
+      } catch (error) {
+        // An error in the compared run must not stop the displayed run.
+        this.other = null;
+        this.report({ kind: 'failed', of: kind, detail: String(error) });
+      }
+      if (!more) this.jobs.delete(kind);
+    }
+    return this.jobs.size > 0;
+  }
+
+  /** Runs a job for about `budgetMs`. Returns false if it finished. */
+  private goOn(work: Work, budgetMs: number): boolean {
+    const until = this.ports.wallMs() + budgetMs;
+    do {
+      if (work.next().done === true) return false;
+    } while (this.ports.wallMs() < until);
+    return true;
+  }
+
+  private *answer(query: Exclude<RunQuery, Of<'no-step'>>): Work {
+    if (query.kind === 'marks') this.mark(query);
+    else if (query.kind === 'readings') yield* this.read(query);
+    else if (query.kind === 'differ') yield* this.differ(query);
+    else if (query.direction < 0) {
+      const at = nextStep(stepsOf(this.host.ahead)[query.by], query.from, -1);
+      if (at === null) this.end(query, query.by === 'told' ? 0 : null);
+      else this.arrive(query, at, this.host.at(at));
+    } else yield* this.stepOn(query);
+  }
+
+  private mark({ kind, edges }: Of<'marks'>): void {
+    const { ahead, tape } = this.host;
+    // Start over if the run changed or is being resimulated from an earlier time.
+    if (this.marked?.run !== tape.run || ahead.now < this.marked.until) {
+      this.marked = { run: tape.run, steps: new StepKeeper(), until: 0 };
+    }
+    this.marked.until = ahead.now;
+    const steps = this.marked.steps.read(ahead);
+    const known = Math.min(ahead.now, tape.frontier);
+    this.report({ kind, edges, known, counts: stepCounts(steps, edges, known) });
+  }
+
+  private *read({ kind, time, readings }: Of<'readings'>): Work {
+    const { host } = this;
+    const at = Math.min(time, host.ahead.now);
+    const requests = readings.map((json) => JSON.parse(json) as Reading | { casesOf: Reading });
+    const ofValues = requests.filter((one): one is Reading => !('casesOf' in one));
+    const under = yield* this.otherRuns.catchUp(ofValues, host.at(at));
+    const simulation = host.at(at);
+    const values: Record<string, number | null> = {};
+    const cases: Record<string, CaseGroup[]> = {};
+    for (const [i, json] of readings.entries()) {
+      const request = requests[i]!;
+      if ('casesOf' in request) cases[json] = casesOf(request.casesOf, simulation);
+      else values[json] = evaluate(request, simulation, under).value;
+    }
+    this.report({ kind, values, cases });
+  }
+
+  private *stepOn(query: Of<'step'>): Work {
+    const { by, from } = query;
+    const { host } = this;
+    const end = host.tape.frontier + SEARCHED;
+    const reader = new StepReader();
+    const known = nextStep(reader.read(host.ahead)[by], from, 1);
+    if (known !== null) {
+      this.arrive(query, known, host.at(known));
+      return;
+    }
+    const scout = host.ahead.clone();
+    while (scout.now < end) {
+      const before = scout.clone();
+      yield* this.bring(scout, Math.min(end, scout.now + LOOK_EVERY));
+      const at = nextStep(reader.read(scout)[by], from, 1);
+      if (at !== null) {
+        yield* this.bring(before, at);
+        this.arrive(query, at, before);
+        return;
+      }
+    }
+    this.end(query, by === 'told' ? yield* this.rest(from, scout) : null);
+  }
+
+  /** Returns the time from which no replica's value changes any more, at the latest `scout`'s time. */
+  private *rest(from: Micros, scout: Simulation): Generator<undefined, Micros, undefined> {
+    const rests = this.host.at(from);
+    const last = versionsIn(scout);
+    while (rests.now < scout.now && versionsIn(rests) !== last) {
+      yield* this.bring(rests, Math.min(scout.now, rests.now + STRIDE));
+    }
+    return rests.now;
+  }
+
+  /** Advances a clone of the current run to `time`, yielding between steps. */
+  private *bring(simulation: Simulation, time: Micros): Work {
+    while (simulation.now < time) {
+      this.host.advance(simulation, Math.min(time, simulation.now + STRIDE));
+      yield;
+    }
+  }
+
+  /** Reports a step at `at`, with the log events of that instant. `there` must have reached `at`. */
+  private arrive(query: Of<'step'>, at: Micros, there: Simulation): void {
+    const { kind, question, by, direction } = query;
+    const lines = there.chronicle.filter(({ last }) => last === at);
+    this.report({ kind, question, by, direction, at, lines, end: null });
+  }
+
+  /** Reports that there is no further step. `end` is where a narrated walk-through ends, or null. */
+  private end({ kind, question, by, direction }: Of<'step'>, end: Micros | null): void {
+    this.report({ kind, question, by, direction, at: null, lines: [], end });
+  }
+
+  private *differ({ kind, branch, run, time }: Of<'differ'>): Work {
+    if (this.other?.branch !== branch) {
+      const tape: RunCheckpoint = { run, playhead: time, frontier: time, branches: [], undone: [] };
+      // Use the full engine: the branch may need more of it than the displayed run does.
+      this.other = { branch, host: new RunHost(tape, { ...this.ports, createSimulation }) };
+    }
+    const { host } = this.other;
+    while (host.approach(time, HALT_MS) < time) yield;
+    const { ahead } = this.host;
+    const here = time <= ahead.now ? this.host.at(time) : ahead.clone();
+    yield* this.bring(here, time);
+    this.report({ kind, branch, time, ...differences(here, host.at(time)) });
+  }
+}

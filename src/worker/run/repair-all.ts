@@ -1,0 +1,52 @@
+/**
+ * "Repair all": computes the interventions that end every active fault. Storms end by themselves, and a moved
+ * client is not a fault.
+ */
+import { setPath } from '../../engine/index.ts';
+import type { Scenario, SetWhat, Simulation } from '../../engine/index.ts';
+import type { UntimedIntervention } from './messages.ts';
+
+/** Returns the crashed hosts. `replicas` lists the replicas of all services in slot order. */
+export function hostsDown(
+  { services }: Scenario,
+  replicas: readonly { readonly up: boolean }[],
+): string[] {
+  const hosts = Object.values(services).flatMap((service) => service.hosts);
+  return [...new Set(hosts.filter((_, slot) => replicas[slot]?.up === false))];
+}
+
+const set = (what: SetWhat, id: string, value: number): UntimedIntervention => ({
+  kind: 'set',
+  path: setPath({ what, id }),
+  value,
+});
+
+/** Returns the interventions that end all active faults; empty if there is nothing to repair. */
+export function repairInterventions(
+  simulation: Pick<Simulation, 'scenario' | 'faults' | 'cuts' | 'replicas'>,
+): UntimedIntervention[] {
+  const { scenario, faults } = simulation;
+  const cut = scenario.fibres.filter((_, i) => simulation.cuts[i]! >= 0).map(({ id }) => id);
+  const repairs: UntimedIntervention[] = [];
+  if (cut.length > 0) repairs.push({ kind: 'heal', fibres: cut });
+  for (const host of hostsDown(scenario, simulation.replicas))
+    repairs.push({ kind: 'restart', host });
+  const pairs = (from: typeof faults.blocked): [string, string][] => from.map(([a, b]) => [a, b]);
+  const { blocked, held } = faults;
+  if (blocked.length > 0) repairs.push({ kind: 'unblock', pairs: pairs(blocked) });
+  if (held.length > 0) repairs.push({ kind: 'release', pairs: pairs(held) });
+  for (const message of Object.values(faults.messages?.held ?? {}))
+    repairs.push({ kind: 'message', deed: 'release', message });
+  for (const [host, { paused, clockOffset, diskExtra }] of Object.entries(faults.hosts)) {
+    const usual = scenario.hosts.find(({ id }) => id === host)?.clockOffset ?? 0;
+    if (paused) repairs.push({ kind: 'resume', host });
+    if (clockOffset !== usual) repairs.push({ kind: 'skew', host, offset: usual });
+    if (diskExtra > 0) repairs.push(set('disk', host, 0));
+  }
+  for (const [fibre, { loss, extra }] of Object.entries(faults.fibres)) {
+    const usual = scenario.fibres.find(({ id }) => id === fibre)?.loss ?? 0;
+    if (loss !== usual) repairs.push(set('loss', fibre, usual));
+    if (extra > 0) repairs.push(set('extra', fibre, 0));
+  }
+  return repairs;
+}

@@ -1,0 +1,57 @@
+/**
+ * Lamport's happens-before (1978): the causal past and future of an event. Events are ordered within one process,
+ * from a message's send to its delivery, and transitively. One pass per direction is exact, because the kernel's
+ * event order respects causality.
+ */
+import type { Endpoint, Micros } from '../../engine/index.ts';
+
+/** An event: its index in the global event order, and its time. */
+export interface Spot {
+  readonly place: number;
+  readonly at: Micros;
+}
+
+export interface CausalHop {
+  readonly from: Endpoint;
+  readonly to: Endpoint;
+  readonly sent: Spot;
+  /** The delivery event, or null if the message was never delivered. */
+  readonly taken: Spot | null;
+}
+
+/** For each process, its last event in the causal past, or its first in the causal future. */
+export type Cone = ReadonlyMap<Endpoint, Spot>;
+
+/** Returns the causal past of event `spot` on process `line`. */
+export function pastOf(hops: readonly CausalHop[], line: Endpoint, spot: Spot): Cone {
+  const cone = new Map([[line, spot]]);
+  const arrived = hops
+    .filter(({ taken }) => taken !== null && taken.place <= spot.place)
+    .toSorted((a, b) => b.taken!.place - a.taken!.place);
+  // Process the latest deliveries first, so that everything a hop can lead to is already in the cone.
+  for (const hop of arrived) {
+    if (!inPast(cone, hop)) continue;
+    const known = cone.get(hop.from);
+    if (!known || known.place < hop.sent.place) cone.set(hop.from, hop.sent);
+  }
+  return cone;
+}
+
+/** Returns the causal future of event `spot` on process `line`. */
+export function futureOf(hops: readonly CausalHop[], line: Endpoint, spot: Spot): Cone {
+  const cone = new Map([[line, spot]]);
+  for (const hop of hops.toSorted((a, b) => a.sent.place - b.sent.place)) {
+    if (!hop.taken || !inFuture(cone, hop)) continue;
+    const known = cone.get(hop.to);
+    if (!known || known.place > hop.taken.place) cone.set(hop.to, hop.taken);
+  }
+  return cone;
+}
+
+/** True if the message was delivered within the causal past `cone`. */
+export const inPast = (cone: Cone, { to, taken }: CausalHop): boolean =>
+  taken !== null && taken.place <= (cone.get(to)?.place ?? -1);
+
+/** True if the message was sent within the causal future `cone`. */
+export const inFuture = (cone: Cone, { from, sent }: CausalHop): boolean =>
+  sent.place >= (cone.get(from)?.place ?? Infinity);

@@ -1,0 +1,113 @@
+/**
+ * Replays the current run and logs its recent messages for the space-time diagram. It never simulates past the
+ * requested time, so an intervention there invalidates nothing. It has no messaging or clock of its own, so it
+ * also runs in Node.
+ */
+import { isSameExceptInterventions, sameUntil } from '../../engine/index.ts';
+import type { Micros, Run, Simulation, SimulationOptions } from '../../engine/index.ts';
+import { RunLog } from '../../history-io/run-log.ts';
+import { advanceSimulation } from '../run/advance.ts';
+import { Keyframes } from '../run/keyframes.ts';
+import type { DiagramFilter, Diagram } from './messages.ts';
+import { REACH } from './time.ts';
+import { buildDiagram } from './build-diagram.ts';
+
+export interface DiagramBuilderPorts {
+  readonly createSimulation: (run: Run, watching: SimulationOptions) => Simulation;
+  /** Wall time in milliseconds, for budgets only. */
+  readonly wallMs: () => number;
+}
+
+/** Maximum number of messages in the log. Heavy background traffic sends this many in a few seconds. */
+export const MAX_LOGGED_MESSAGES = 30_000;
+/** Simulated time between checks of the wall-clock budget. */
+const STRIDE: Micros = 50_000;
+
+export class DiagramBuilder {
+  private readonly ports: DiagramBuilderPorts;
+  private readonly log = new RunLog();
+  private run: Run;
+  private simulation: Simulation;
+  private keyframes: Keyframes;
+  /** True if the log overflowed, and so starts later than it otherwise would. */
+  private crowded = false;
+
+  /** Throws what `createSimulation` throws for a run that cannot be simulated. */
+  constructor(run: Run, ports: DiagramBuilderPorts) {
+    this.ports = ports;
+    this.run = run;
+    this.simulation = this.fresh();
+    this.keyframes = new Keyframes(this.simulation);
+  }
+
+  /** Switches to `run`, reusing the simulation up to the first differing intervention. */
+  follow(run: Run): void {
+    if (run === this.run) return;
+    const same = sameUntil(this.run.interventions, run.interventions);
+    const forked = isSameExceptInterventions(this.run, run);
+    this.run = run;
+    if (!forked) {
+      this.simulation = this.fresh();
+      this.keyframes = new Keyframes(this.simulation);
+    } else if (same < this.simulation.now) {
+      this.keyframes.dropAfter(same);
+      this.goFrom(same);
+    }
+  }
+
+  /** Simulates towards the filter's `until` for about `budgetMs`. Returns the time reached. */
+  approach({ until, span }: DiagramFilter, budgetMs: number): Micros {
+    const { wallMs } = this.ports;
+    if (!this.holds(until, span)) this.goFrom(Math.max(0, until - REACH));
+    let ms = wallMs();
+    const end = ms + budgetMs;
+    while (this.simulation.now < until && ms < end) {
+      const { events } = this.simulation;
+      const next = Math.min(this.simulation.now + STRIDE, until);
+      advanceSimulation(this.simulation, this.run.interventions, next);
+      const afterMs = wallMs();
+      this.keyframes.measured(this.simulation.events - events, afterMs - ms);
+      ms = this.keyframes.offer(this.simulation, afterMs, wallMs);
+      this.makeRoom();
+    }
+    return Math.min(until, this.simulation.now);
+  }
+
+  /** Builds the diagram. Call only after `approach` has reached the filter's `until`. */
+  look(filter: DiagramFilter): Diagram {
+    return buildDiagram(this.log, this.simulation, filter);
+  }
+
+  /** True if the log reaches back far enough for a diagram that ends at `until`. */
+  private holds(until: Micros, span: Micros): boolean {
+    const { since } = this.log;
+    if (until < since) return false;
+    return since <= Math.max(0, until - REACH) || (this.crowded && since <= until - 2 * span);
+  }
+
+  private makeRoom(): void {
+    const { log, simulation } = this;
+    // Trim only after 25% overshoot, so that most steps need no trimming.
+    if (simulation.now - log.since > 1.25 * REACH) log.forget(simulation.now - REACH);
+    while (log.size > MAX_LOGGED_MESSAGES) {
+      this.crowded = true;
+      log.forget(log.since + Math.ceil((simulation.now - log.since) / 4));
+    }
+  }
+
+  private goFrom(time: Micros): void {
+    this.simulation = this.keyframes.before(time).clone();
+    this.log.begin(this.simulation);
+    this.crowded = false;
+  }
+
+  private fresh(): Simulation {
+    const { log, run } = this;
+    const simulation = this.ports.createSimulation(
+      { ...run, interventions: [] },
+      { observers: () => [log] },
+    );
+    log.begin(simulation);
+    return simulation;
+  }
+}

@@ -1,0 +1,110 @@
+/** A view of the log and simulation as of an earlier time: replies that came later appear as still pending. */
+import type {
+  Flight,
+  Micros,
+  OperationId,
+  OperationRecord,
+  Scenario,
+  Simulation,
+} from '../../engine/index.ts';
+import { operationsIn } from '../../engine/index.ts';
+import type { LoggedNote, Passage, RunLog } from '../../history-io/run-log.ts';
+import { isAbout, focusOf } from '../run/focus.ts';
+
+export interface Known {
+  readonly until: Micros;
+  /** Every message that ended after this time is included. */
+  readonly since: Micros;
+  /** Messages in order of sending. */
+  readonly passages: readonly Passage[];
+  readonly passage: (id: number) => Passage | undefined;
+  readonly notes: readonly LoggedNote[];
+  readonly operation: (id: OperationId) => OperationRecord | undefined;
+  /** Returns the operations that these clients had invoked by `until`, in order. */
+  readonly askedBy: (clients: readonly number[]) => readonly OperationRecord[];
+}
+
+export function logViewAt(log: RunLog, simulation: Simulation, until: Micros): Known {
+  const passages: Passage[] = [];
+  for (const passage of log.passages) {
+    if (passage.flight.sentAt > until) continue;
+    passages.push(passage.endedAt > until ? onItsWay(passage, until) : passage);
+  }
+  // Sort by send time, because retransmitted messages are out of order in the log.
+  passages.sort((a, b) => a.flight.sentAt - b.flight.sentAt);
+  // Built lazily, since lookups happen only for the selected mark.
+  let byId: Map<number, Passage> | null = null;
+  return {
+    until,
+    since: log.since,
+    passages,
+    passage: (id) => {
+      byId ??= new Map(passages.map((passage) => [passage.flight.id, passage]));
+      return byId.get(id);
+    },
+    notes: log.notes.filter(({ time }) => time <= until),
+    operation: (id) => {
+      const record = simulation.operation(id);
+      return record && record.invokedAt <= until ? openUntil(record, until) : undefined;
+    },
+    askedBy: (clients) =>
+      simulation.history
+        .filter(({ client, invokedAt }) => clients.includes(client) && invokedAt <= until)
+        .map((record) => openUntil(record, until)),
+  };
+}
+
+/** Restricts the view to the focused service and key. */
+export function narrowed(
+  known: Known,
+  { scenario, replicas }: Pick<Simulation, 'scenario' | 'replicas'>,
+  shown: Scenario['shown'],
+): Known {
+  if (!shown) return known;
+  const concerns = isAbout(focusOf({ ...scenario, shown }));
+  const service = Object.keys(scenario.services).indexOf(shown.service);
+  const isOther = (id: OperationId): boolean => {
+    const operation = id === 0 ? undefined : known.operation(id);
+    return operation !== undefined && !concerns(operation);
+  };
+  return {
+    ...known,
+    passages: known.passages.filter(
+      ({ flight }) => flight.service === service && !isOther(flight.serves),
+    ),
+    notes: known.notes.filter(
+      ({ slot, note }) => replicas[slot]?.service === service && !operationsIn(note).some(isOther),
+    ),
+    askedBy: (clients) => known.askedBy(clients).filter(concerns),
+  };
+}
+
+function onItsWay(passage: Passage, until: Micros): Passage {
+  // Copy field by field: a flight has getters, which spreading would miss.
+  const { flight: now } = passage;
+  const known: Flight = {
+    id: now.id,
+    service: now.service,
+    from: now.from,
+    to: now.to,
+    messageClass: now.messageClass,
+    kind: now.kind,
+    serves: now.serves,
+    carries: now.carries,
+    cause: now.cause,
+    depth: now.depth,
+    sentAt: now.sentAt,
+    route: now.route,
+    dueAt: now.dueAt,
+    payload: now.payload,
+    fate: passage.waitsSince <= until ? 'waiting' : 'flying',
+    death: null,
+  };
+  return { ...passage, flight: known, ended: Infinity, endedAt: Infinity };
+}
+
+function openUntil(record: OperationRecord, until: Micros): OperationRecord {
+  if (record.outcome === null || record.finishedAt <= until) return record;
+  const { why: _why, seen: _seen, data: _data, reply: _reply, ...open } = record;
+  return { ...open, outcome: null, finishedAt: -1, finishedIndex: -1 };
+}

@@ -1,0 +1,98 @@
+/** Builds the details of a selected message: its payload, its causes and its effects. */
+import { beginningOf } from '../../engine/index.ts';
+import type { DynamoTimer, OperationId, RaftTimer } from '../../engine/index.ts';
+import type { Passage } from '../../history-io/run-log.ts';
+import { diagramClassOf } from './select-messages.ts';
+import type { Known } from './known.ts';
+import type { Lit, Payload, DiagramMessageDetails, DiagramMessage } from './messages.ts';
+
+/** Maximum number of causes, and of effects, that are listed. */
+const MAX_LISTED = 40;
+
+type NamedTimer = Exclude<RaftTimer | DynamoTimer, `operation/${string}`>;
+/** The replicas' permanent timers. All others belong to a single operation. */
+const TIMERS: Readonly<Record<NamedTimer, true>> = {
+  election: true,
+  heartbeat: true,
+  gather: true,
+  call: true,
+  batch: true,
+  request: true,
+  hints: true,
+  'anti-entropy': true,
+  tend: true,
+};
+
+export function toDiagramMessage({ flight, endedAt }: Passage, lit: Lit = null): DiagramMessage {
+  const { id, from, to, kind, serves, sentAt, dueAt, fate, death } = flight;
+  const fields = {
+    id,
+    from,
+    to,
+    kind,
+    messageClass: diagramClassOf(flight),
+    serves,
+    sentAt,
+    dueAt,
+    fate,
+  };
+  return {
+    ...fields,
+    endedAt,
+    death: death && { why: death.why, fibre: death.fibre, at: death.at },
+    lit,
+  };
+}
+
+export function diagramMessageDetails(
+  known: Known,
+  slots: number,
+  passage: Passage,
+): DiagramMessageDetails {
+  const { flight } = passage;
+  const chain = chainTo(known, passage);
+  const led = known.passages.filter(({ after }) => after === flight.id);
+  // The cast is safe, because payloads come only from protocols and clients.
+  const payload = flight.payload as Payload;
+  const beginning = beginningOf(
+    flight.cause,
+    [...Object.keys(TIMERS), `operation/${flight.serves}`, `operation/${flight.serves}/more`],
+    slots,
+  );
+  const ids = new Set([
+    ...(beginning?.kind === 'attempt' ? [beginning.id] : []),
+    ...[...chain, passage, ...led].map((each) => each.flight.serves),
+    ...namedIn(payload),
+  ]);
+  return {
+    kind: 'message',
+    message: toDiagramMessage(passage),
+    payload,
+    beginning,
+    chain: chain.slice(-MAX_LISTED).map((each) => toDiagramMessage(each)),
+    earlier: flight.depth - Math.min(MAX_LISTED, chain.length),
+    led: led.slice(0, MAX_LISTED).map((each) => toDiagramMessage(each)),
+    operations: [...ids].flatMap((id) => (id === 0 ? [] : (known.operation(id) ?? []))),
+  };
+}
+
+/** Returns the known messages that caused this one, oldest first. */
+function chainTo(known: Known, passage: Passage): Passage[] {
+  const chain: Passage[] = [];
+  for (let { after } = passage; after !== null;) {
+    const before = known.passage(after);
+    if (!before) break;
+    chain.push(before);
+    ({ after } = before);
+  }
+  return chain.toReversed();
+}
+
+/** Returns the operations and versions that a payload refers to, besides the one that the message serves. */
+function namedIn(payload: Payload): readonly OperationId[] {
+  if ('version' in payload) return [payload.version.value.id];
+  if ('versions' in payload) return payload.versions.map(({ value }) => value.id);
+  if ('ids' in payload) return payload.ids;
+  if (!('entries' in payload)) return [];
+  return payload.entries.flatMap((entry) => (entry.kind === 'command' ? [entry.request.id] : []));
+}

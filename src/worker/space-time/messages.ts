@@ -1,0 +1,155 @@
+/**
+ * Messages between the page and the diagram worker, which replays the run for the space-time diagram so that it
+ * blocks neither the page nor the main simulation.
+ */
+import type {
+  ChainOrigin,
+  LogEvent,
+  LossReason,
+  DynamoMessage,
+  Flight,
+  MessageClass,
+  Micros,
+  OperationId,
+  OperationRecord,
+  RaftMessage,
+  ReplyMessage,
+  Request,
+  Run,
+  Scenario,
+} from '../../engine/index.ts';
+import type { TraceNames } from '../../history-io/chrome-trace.ts';
+import type { DiagramStretch } from './time.ts';
+
+export type { DiagramStretch, TraceNames };
+
+/** The mark selected in the diagram. */
+export type DiagramSelection =
+  | { readonly kind: 'message'; readonly id: number }
+  | { readonly kind: 'operation'; readonly id: OperationId }
+  | { readonly kind: 'note'; readonly of: NoteName };
+
+/** Identifies a replica's notes by time and slot. */
+export interface NoteName {
+  readonly time: Micros;
+  readonly slot: number;
+}
+
+/** The time window, filters and selection of a space-time diagram. */
+export interface DiagramFilter {
+  /** The latest time in the diagram. */
+  readonly until: Micros;
+  /** How much uncollapsed time fits in the diagram. */
+  readonly span: Micros;
+  /** The focused service and key. Undefined if the run has only one possible focus. */
+  readonly shown?: NonNullable<Scenario['shown']>;
+  /** Clients that have their own row. */
+  readonly people: readonly number[];
+  readonly kinds: readonly MessageClass[];
+  /** Shows only messages to or from this endpoint: a slot, or -(c + 1) for client c. Null shows all. */
+  readonly line: number | null;
+  /** Shows only this operation's messages; 0 shows all. */
+  readonly operation: OperationId;
+  /** Hides repeating events and collapses their time. */
+  readonly folded: boolean;
+  readonly chosen: DiagramSelection | null;
+}
+
+/** Trace export formats: `json` for Perfetto, `log` for ShiViz. */
+export type TraceFormat = 'json' | 'log';
+
+export type ToDiagramWorker =
+  /** Sets the current run. Sent again after each intervention. */
+  | { readonly kind: 'run'; readonly run: Run }
+  /** Requests a diagram, replacing any unanswered request. */
+  | { readonly kind: 'look'; readonly sight: DiagramFilter }
+  /** Requests a trace file of this interval. A Perfetto trace always starts at time 0. */
+  | {
+      readonly kind: 'write';
+      readonly format: TraceFormat;
+      readonly from: Micros;
+      readonly until: Micros;
+      /** Display names of clients and hosts, by id. */
+      readonly names: TraceNames;
+    };
+
+/** A mark's relation to the selection: part of it, in its causal past, or in its causal future. */
+export type Lit = 'own' | 'past' | 'future' | null;
+
+export interface DiagramMessage extends Pick<
+  Flight,
+  'id' | 'from' | 'to' | 'kind' | 'messageClass' | 'serves' | 'sentAt' | 'dueAt' | 'fate'
+> {
+  /** Time of delivery or drop; Infinity while in flight. */
+  readonly endedAt: Micros;
+  readonly death: { readonly why: LossReason; readonly fibre: number; readonly at: Micros } | null;
+  readonly lit: Lit;
+}
+
+/** The notes that one replica logged at one instant. */
+export interface DiagramNote extends NoteName {
+  /** The notes as event log lines. */
+  readonly lines: readonly LogEvent[];
+  readonly lit: Lit;
+}
+
+/** Where the selection's causal past ends and its causal future begins on one row. Null if it has none there. */
+export interface CausalRange {
+  readonly line: number;
+  readonly past: Micros | null;
+  readonly future: Micros | null;
+}
+
+export type Payload = RaftMessage | DynamoMessage | Request | ReplyMessage;
+
+/** Full details of the selected message. */
+export interface DiagramMessageDetails {
+  readonly kind: 'message';
+  readonly message: DiagramMessage;
+  readonly payload: Payload;
+  /** The root cause of the message's causal chain, or null for an unknown timer. */
+  readonly beginning: ChainOrigin | null;
+  /** The messages that caused this one, oldest first. `earlier` counts those before them that are not listed. */
+  readonly chain: readonly DiagramMessage[];
+  readonly earlier: number;
+  /** The messages sent in response to this one's delivery. */
+  readonly led: readonly DiagramMessage[];
+  /** The operations that these messages refer to. */
+  readonly operations: readonly OperationRecord[];
+}
+
+export type MarkDetails =
+  | DiagramMessageDetails
+  | { readonly kind: 'operation'; readonly operation: OperationRecord }
+  | { readonly kind: 'note'; readonly note: DiagramNote };
+
+/** Counts of the messages in the diagram's time window that are not drawn, by reason. */
+export interface LeftOut {
+  /** Messages to or from clients without a row. */
+  readonly people: number;
+  /** Messages of a class that is filtered out. */
+  readonly kinds: number;
+  /** Messages hidden as repeats. */
+  readonly folded: number;
+  /** Messages beyond the cap on how many are drawn. */
+  readonly many: number;
+}
+
+export interface Diagram {
+  readonly sight: DiagramFilter;
+  readonly stretches: readonly DiagramStretch[];
+  readonly messages: readonly DiagramMessage[];
+  readonly notes: readonly DiagramNote[];
+  /** The operations of the clients that have a row. */
+  readonly operations: readonly OperationRecord[];
+  readonly reaches: readonly CausalRange[];
+  readonly told: MarkDetails | null;
+  readonly leftOut: LeftOut;
+}
+
+export type FromDiagramWorker =
+  | { readonly kind: 'woven'; readonly woven: Diagram }
+  /** Progress report: the simulation has reached `time`, but not yet the requested time. */
+  | { readonly kind: 'reached'; readonly time: Micros }
+  | { readonly kind: 'written'; readonly text: Blob }
+  | { readonly kind: 'failed'; readonly detail: string };

@@ -1,0 +1,114 @@
+/** Selects the replicas' protocol notes that the space-time diagram shows. */
+import { lineOfNote, operationsIn } from '../../engine/index.ts';
+import type { LogEvent, DynamoNote, MessageClass, Micros, RaftNote } from '../../engine/index.ts';
+import type { LoggedNote } from '../../history-io/run-log.ts';
+import { AGAIN_WITHIN, isOwn } from './select-messages.ts';
+import type { Known } from './known.ts';
+import type { NoteName, DiagramFilter } from './messages.ts';
+
+/** The message class whose filter toggle also shows or hides each kind of note. */
+const KINDS: Readonly<Record<(RaftNote | DynamoNote)['kind'], MessageClass>> = {
+  'became-pre-candidate': 'vote',
+  'became-candidate': 'vote',
+  'became-leader': 'vote',
+  'stepped-down': 'vote',
+  'lost-leader': 'vote',
+  'granted-vote': 'vote',
+  'refused-vote': 'vote',
+  gathering: 'vote',
+  appended: 'copy',
+  'changed-members': 'vote',
+  committed: 'copy',
+  'refused-entries': 'copy',
+  truncated: 'copy',
+  compacted: 'copy',
+  'sent-snapshot': 'copy',
+  'installed-snapshot': 'copy',
+  'read-index': 'answer',
+  'leased-read': 'answer',
+  'follower-read': 'answer',
+  'local-read': 'answer',
+  forwarded: 'request',
+  refused: 'answer',
+  'duplicate-answered': 'answer',
+  coordinated: 'request',
+  unavailable: 'answer',
+  acknowledged: 'answer',
+  'timed-out': 'answer',
+  'hint-stored': 'repair',
+  'hint-handed-off': 'repair',
+  'no-hint': 'repair',
+  'read-repaired': 'repair',
+  superseded: 'repair',
+  'anti-entropy-round': 'beat',
+  'anti-entropy-found-difference': 'repair',
+  suspected: 'repair',
+  'alive-again': 'repair',
+};
+
+/** Maximum number of notes in one diagram. */
+const MOST_NOTES = 300;
+
+export interface SelectedNote {
+  readonly logged: LoggedNote;
+  readonly line: LogEvent;
+}
+
+export interface NoteGroup extends NoteName {
+  /** Index in the global event order. */
+  readonly order: number;
+  readonly lines: readonly LogEvent[];
+}
+
+export const matchesNoteName = (name: NoteName, { time, slot }: LoggedNote): boolean =>
+  name.time === time && name.slot === slot;
+
+/** True if the filter includes this note's class and replica. */
+function wanted({ slot, note }: LoggedNote, { line, kinds }: DiagramFilter): boolean {
+  // The cast is safe, because the kernel logs only protocol notes.
+  const kind = KINDS[note.kind as keyof typeof KINDS];
+  return kinds.includes(kind) && (line === null || line === slot);
+}
+
+/** Returns the notes that match the filter. When folding, drops repeats unless they concern a displayed client. */
+export function chooseNotes(
+  { notes, operation }: Known,
+  filter: DiagramFilter,
+): readonly SelectedNote[] {
+  const last = new Map<string, Micros>();
+  const selected: SelectedNote[] = [];
+  for (const logged of notes) {
+    if (!wanted(logged, filter)) continue;
+    const { time, slot, note } = logged;
+    const named = operationsIn(note);
+    if (filter.operation !== 0 && !named.includes(filter.operation)) continue;
+    const alike = `${slot} ${note.kind}`;
+    const again = time - (last.get(alike) ?? -Infinity) <= AGAIN_WITHIN;
+    last.set(alike, time);
+    if (again && filter.folded && !named.some((id) => isOwn(filter, id))) continue;
+    selected.push({ logged, line: lineOfNote(logged, operation) });
+  }
+  return selected;
+}
+
+/** Groups the notes since `from` by replica and time, keeping the newest MOST_NOTES groups. */
+export function momentsOf(selected: readonly SelectedNote[], from: Micros): readonly NoteGroup[] {
+  const found = new Map<string, NoteGroup>();
+  for (const { logged, line } of selected) {
+    const { time, slot, order } = logged;
+    if (time < from) continue;
+    const key = `${slot}/${time}`;
+    const moment = found.get(key);
+    if (!moment) found.set(key, { time, slot, order, lines: [line] });
+    else found.set(key, { ...moment, lines: withLine(moment.lines, line) });
+  }
+  return [...found.values()].slice(-MOST_NOTES);
+}
+
+/** Appends a line, or increments the count of an identical one. */
+function withLine(lines: readonly LogEvent[], line: LogEvent): readonly LogEvent[] {
+  const text = (one: LogEvent): string => JSON.stringify(one.happening);
+  const same = lines.findIndex((one) => text(one) === text(line));
+  if (same < 0) return [...lines, line];
+  return lines.map((one, at) => (at === same ? { ...one, count: one.count + 1 } : one));
+}

@@ -1,0 +1,106 @@
+/**
+ * Selects the messages that the space-time diagram draws: those matching the filter, minus repeats, up to a cap.
+ * Omitted ones are counted.
+ */
+import { clientOf } from '../../engine/index.ts';
+import type { Flight, MessageClass, Micros, OperationId } from '../../engine/index.ts';
+import type { Passage } from '../../history-io/run-log.ts';
+import type { Known } from './known.ts';
+import type { LeftOut, DiagramFilter } from './messages.ts';
+
+/** Maximum number of messages in one diagram. */
+export const MOST_DRAWN = 900;
+/** A similar event within this time counts as a repeat, as in the event log. */
+export const AGAIN_WITHIN: Micros = 3_000_000;
+
+/** Returns a message's class for filtering. Merkle root comparisons count as heartbeats. */
+export const diagramClassOf = ({ kind, messageClass }: Flight): MessageClass =>
+  kind === 'merkle' ? 'beat' : messageClass;
+
+/** Whether a message is drawn, or why not. `not-asked` means outside the filter and not counted as omitted. */
+type Answer = 'drawn' | 'not-asked' | Exclude<keyof LeftOut, 'many'>;
+
+export interface MessageSelection {
+  readonly drawn: readonly Passage[];
+  /** The decision for each known message, in the same order. */
+  readonly answers: readonly Answer[];
+}
+
+/** Applies the filter to all known messages. */
+export function selectMessages({ passages }: Known, filter: DiagramFilter): MessageSelection {
+  const chosen = filter.chosen?.kind === 'message' ? filter.chosen.id : -1;
+  const repeats = new Repeats();
+  const drawn: Passage[] = [];
+  const answers = passages.map((passage): Answer => {
+    const { id, serves } = passage.flight;
+    let answer = answerTo(passage, filter);
+    if (answer === 'drawn' && filter.folded) {
+      const again = repeats.has(passage, isOwn(filter, serves) ? serves : 0);
+      if (again && id !== chosen) answer = 'folded';
+    }
+    if (answer === 'drawn') drawn.push(passage);
+    return answer;
+  });
+  return { drawn, answers };
+}
+
+/** Restricts a selection to the time since `from` and to the cap, and counts the omitted messages. */
+export function selectionSince(
+  { passages }: Known,
+  { drawn, answers }: MessageSelection,
+  from: Micros,
+): { readonly drawn: readonly Passage[]; readonly leftOut: LeftOut } {
+  const leftOut = { people: 0, kinds: 0, folded: 0, many: 0 };
+  answers.forEach((answer, at) => {
+    if (answer === 'drawn' || answer === 'not-asked' || passages[at]!.endedAt < from) return;
+    leftOut[answer]++;
+  });
+  const all = drawn.filter(({ endedAt }) => endedAt >= from);
+  leftOut.many = Math.max(0, all.length - MOST_DRAWN);
+  return { drawn: all.slice(leftOut.many), leftOut };
+}
+
+/** True if the operation belongs to a client with its own row, rather than to background traffic. */
+export const isOwn = ({ people }: DiagramFilter, operation: OperationId): boolean =>
+  operation !== 0 && people.includes(clientOf(operation));
+
+/** Detects repeats by remembering the last message of each kind between each pair of endpoints. */
+class Repeats {
+  private readonly last = new Map<string, Map<number, Passage>>();
+
+  /**
+   * Records a message and returns true if it is a repeat. Messages of operation `own` are tracked separately; 0
+   * means none.
+   */
+  has(passage: Passage, own: OperationId): boolean {
+    const { from, to, kind } = passage.flight;
+    const alike = own === 0 ? kind : `${kind} ${own}`;
+    const known = this.last.get(alike) ?? new Map<number, Passage>();
+    this.last.set(alike, known);
+    const ends = from * ENDS + to;
+    const before = known.get(ends);
+    known.set(ends, passage);
+    return before !== undefined && isRepeat(passage, before, own !== 0);
+  }
+}
+/** Exceeds any endpoint number, so that a pair of endpoints packs into one key. */
+const ENDS = 2 ** 20;
+
+function answerTo({ flight }: Passage, filter: DiagramFilter): Answer {
+  const { from, to, serves } = flight;
+  const { line, operation, people, kinds } = filter;
+  if (line !== null && line !== from && line !== to) return 'not-asked';
+  if (operation !== 0 && operation !== serves) return 'not-asked';
+  const client = from < 0 ? from : to;
+  if (client < 0 && !people.includes(-1 - client)) return 'people';
+  return kinds.includes(diagramClassOf(flight)) ? 'drawn' : 'kinds';
+}
+
+/** True if a message repeats the previous one. Heartbeats never do: a user who enables them wants to see all. */
+function isRepeat({ flight }: Passage, { flight: before }: Passage, own: boolean): boolean {
+  if (diagramClassOf(flight) === 'beat' || flight.sentAt - before.sentAt > AGAIN_WITHIN)
+    return false;
+  const same = flight.fate === 'flying' || flight.death?.why === before.death?.why;
+  // For a displayed client's operation, only a resend after a drop is a repeat. A client's retry is not.
+  return same && (!own || (before.fate === 'died' && flight.messageClass !== 'request'));
+}

@@ -1,0 +1,98 @@
+/** The diagram worker's message handling, independent of the Worker API. It answers only the latest request. */
+import type { Run } from '../../engine/index.ts';
+import { ChromeTrace } from '../../history-io/chrome-trace.ts';
+import { shivizLog } from '../../history-io/shiviz.ts';
+import type { FromDiagramWorker, DiagramFilter, ToDiagramWorker } from './messages.ts';
+import { DiagramBuilder } from './diagram-builder.ts';
+import type { DiagramBuilderPorts } from './diagram-builder.ts';
+
+export interface DiagramWorkerPorts extends DiagramBuilderPorts {
+  readonly post: (message: FromDiagramWorker) => void;
+  /** Schedules a callback to run after pending messages have been handled. */
+  readonly later: (work: () => void) => void;
+}
+
+/** Wall time of one simulation slice. Newer requests are received between slices. */
+const SLICE_MS = 50;
+
+/** Replays the run and returns its trace in the requested export format. */
+function traceText(
+  { createSimulation }: DiagramBuilderPorts,
+  run: Run,
+  { format, from, until, names }: ToDiagramWorker & { kind: 'write' },
+): string {
+  const trace = new ChromeTrace(names);
+  const interventions = run.interventions.filter(({ at }) => at <= until);
+  const simulation = createSimulation(
+    { ...run, interventions },
+    { observers: () => [trace.log], end: until },
+  );
+  if (format === 'json') {
+    trace.record(simulation, until);
+    return trace.text(simulation);
+  }
+  simulation.runUntil(from);
+  trace.log.begin(simulation);
+  simulation.runUntil(until);
+  return shivizLog(trace.log, simulation);
+}
+
+/** Returns the handler for messages from the page. */
+export function serveDiagramWorker(ports: DiagramWorkerPorts): (message: ToDiagramWorker) => void {
+  let builder: DiagramBuilder | null = null;
+  let run: Run | null = null;
+  let asked: DiagramFilter | null = null;
+  let working = false;
+
+  /** Runs an action. If it throws, reports the error and resets, so that the next request starts afresh. */
+  const attempt = (act: () => void): void => {
+    try {
+      act();
+    } catch (error) {
+      asked = null;
+      builder = null;
+      const detail = error instanceof Error ? error.message : String(error);
+      ports.post({ kind: 'failed', detail });
+    }
+  };
+
+  const work = (): void => {
+    working = false;
+    if (!asked || !run) return;
+    builder ??= new DiagramBuilder(run, ports);
+    builder.follow(run);
+    const time = builder.approach(asked, SLICE_MS);
+    if (time < asked.until) {
+      ports.post({ kind: 'reached', time });
+      goOn();
+      return;
+    }
+    const diagram = builder.look(asked);
+    asked = null;
+    ports.post({ kind: 'woven', woven: diagram });
+  };
+
+  const goOn = (): void => {
+    if (working) return;
+    working = true;
+    ports.later(() => attempt(work));
+  };
+
+  return (message) => {
+    switch (message.kind) {
+      case 'run':
+        ({ run } = message);
+        return;
+      case 'look':
+        asked = message.sight;
+        goOn();
+        return;
+      case 'write':
+        attempt(() => {
+          if (!run) throw new Error('no run to write');
+          const text = traceText(ports, run, message);
+          ports.post({ kind: 'written', text: new Blob([text]) });
+        });
+    }
+  };
+}

@@ -1,0 +1,69 @@
+/**
+ * Chooses the time intervals that the diagram shows. A payment takes 0.1 s and the next may come a minute later,
+ * so idle time is collapsed to show related events at one scale.
+ */
+import type { Micros } from '../../engine/index.ts';
+
+/** The diagram never reaches further back than this, however idle the run was. */
+export const REACH: Micros = 60_000_000;
+
+/** A time interval and the width that it takes in the diagram. */
+export interface DiagramStretch {
+  readonly from: Micros;
+  readonly to: Micros;
+  /** Drawn width in microseconds; less than the duration if the interval is collapsed. */
+  readonly width: Micros;
+}
+
+/** An interval during which something happens. */
+export type Busy = readonly [from: Micros, to: Micros];
+
+/** Maximum width of an idle period, as a fraction of the diagram. */
+const QUIET = 1 / 12;
+
+/**
+ * Returns the latest intervals before `until` that fill `span`, in time order. They may not fill it, because
+ * nothing before `since` is known and idle time is shown only after an event.
+ */
+export function stretchesOf(
+  busy: readonly Busy[],
+  until: Micros,
+  span: Micros,
+  since: Micros,
+): DiagramStretch[] {
+  const quiet = Math.floor(span * QUIET);
+  const stretches: DiagramStretch[] = [];
+  let room = span;
+  /** Adds an interval before the existing ones, or as much of it as fits. */
+  const add = (from: Micros, to: Micros, width: Micros): void => {
+    if (to <= from || room <= 0) return;
+    // Divide last: `room / width` is inexact, and rounding it could lose a whole microsecond.
+    const begin = room < width ? to - Math.floor(((to - from) * room) / width) : from;
+    stretches.push({ from: begin, to, width: Math.min(width, room) });
+    room -= width;
+  };
+  let edge = until;
+  const known = busy.filter(([from]) => from >= since);
+  for (const [from, to] of joined(known, until, quiet).toReversed()) {
+    add(to, edge, Math.min(quiet, edge - to));
+    add(from, to, to - from);
+    edge = from;
+    if (room <= 0) break;
+  }
+  // If the log reaches back to time 0, the initial idle period is known too.
+  if (since === 0) add(0, edge, Math.min(quiet, edge));
+  return stretches.toReversed();
+}
+
+/** Merges busy intervals separated by no more than `quiet`, clipped to `until`. */
+function joined(busy: readonly Busy[], until: Micros, quiet: Micros): Busy[] {
+  const found: [Micros, Micros][] = [];
+  for (const [from, to] of busy.toSorted((a, b) => a[0] - b[0])) {
+    if (from > until) break;
+    const end = Math.min(to, until);
+    const last = found.at(-1);
+    if (last && from - last[1] <= quiet) last[1] = Math.max(last[1], end);
+    else found.push([from, end]);
+  }
+  return found;
+}

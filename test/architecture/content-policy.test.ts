@@ -1,0 +1,50 @@
+import { createHash } from 'node:crypto';
+import { describe, expect, test } from 'vitest';
+import { policyOf, withPolicy } from '../../src/build/content-policy.ts';
+
+const page = (body: string, head = ''): string =>
+  `<!doctype html><head>\n    <meta charset="utf-8" />\n${head}</head><body>${body}</body>`;
+
+const allowed = (html: string, directive: string, singleFile = false): readonly string[] =>
+  policyOf(html, singleFile)
+    .split('; ')
+    .map((one) => one.split(' '))
+    .find(([name]) => name === directive)
+    ?.slice(1) ?? [];
+
+const hash = (text: string): string =>
+  `'sha256-${createHash('sha256').update(text).digest('base64')}'`;
+
+describe('the Content Security Policy of a built page', () => {
+  const html = page('<script type="module" src="./a.js"></script>', '<script>let ₹;\n</script>');
+
+  test('allows each inline script and style by the hash of its exact bytes', () => {
+    expect(allowed(html, 'script-src')).toEqual(["'self'", hash('let ₹;\n')]);
+    expect(allowed(page('', '<style>p{}</style>'), 'style-src', true)).toEqual([hash('p{}')]);
+  });
+
+  test('has no unsafe-* keyword, host or wildcard', () => {
+    for (const singleFile of [true, false]) {
+      expect(policyOf(html, singleFile)).not.toMatch(/unsafe|https?:|\*/);
+      expect(policyOf(html, singleFile)).toMatch(/^default-src '(self|none)'; /);
+    }
+  });
+
+  test('is inserted right after the charset tag, before any content', () => {
+    expect(withPolicy(html, false)).toMatch(
+      /^<!doctype html><head>\s*<meta charset[^>]*>\s*<meta http-equiv/,
+    );
+  });
+
+  test.each(['<p style="color: red">', '<p class="a" onclick="x()">', '<svg\n  onload="x()">'])(
+    'fails the build on an inline attribute that it would block: %s',
+    (tag) => {
+      expect(() => withPolicy(page(tag), false)).toThrow(/would ignore/);
+    },
+  );
+
+  test('accepts text that only resembles an inline style or event handler', () => {
+    const text = '<p data-style="a" aria-label="one = two">style="x" onclick="y"</p>';
+    expect(withPolicy(page(text, '<script>"<p style=1>"</script>'), true)).toContain(text);
+  });
+});

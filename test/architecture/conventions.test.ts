@@ -1,0 +1,48 @@
+/** Repository conventions that the linter does not cover. */
+import { readFileSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { describe, expect, test } from 'vitest';
+
+const root = fileURLToPath(new URL('../../', import.meta.url));
+const LINES_MAX = 450;
+
+function filesBelow(folder: string): string[] {
+  return readdirSync(join(root, folder), { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map((entry) => join(entry.parentPath, entry.name));
+}
+
+/** Excludes this file, which contains the banned patterns. */
+const sources = [...filesBelow('src'), ...filesBelow('test')].filter(
+  (file) => /\.(ts|tsx|mjs|css)$/.test(file) && file !== fileURLToPath(import.meta.url),
+);
+const named = (file: string): string => file.slice(root.length);
+
+const BANNED: readonly (readonly [string, RegExp])[] = [
+  ['unfinished business', /\b(TODO|FIXME|XXX)\b/],
+  ['silenced compiler', /@ts-(ignore|nocheck)|\bas any\b/],
+  ['skipped or lonely test', /\b(test|it|describe)\.(only|skip|todo)\b/],
+];
+
+describe('source and test files', () => {
+  test.each(BANNED)('contain no %s', (_, pattern) => {
+    const found = sources.filter((file) => pattern.test(readFileSync(file, 'utf8'))).map(named);
+    expect(found).toEqual([]);
+  });
+
+  test(`have at most ${LINES_MAX} lines each`, () => {
+    // Message catalogues and stylesheets are flat lists, so they are exempt.
+    const long = sources
+      .filter((file) => !named(file).startsWith('src/i18n/') && !file.endsWith('.css'))
+      .map((file) => [named(file), readFileSync(file, 'utf8').split('\n').length] as const)
+      .filter(([, lines]) => lines > LINES_MAX);
+    expect(long).toEqual([]);
+  });
+
+  test('are named in kebab-case', () => {
+    const pattern = /^[a-z0-9]+(-[a-z0-9]+)*(\.[a-z0-9-]+)*$/;
+    const odd = sources.map(named).filter((file) => !pattern.test(file.split('/').at(-1)!));
+    expect(odd).toEqual([]);
+  });
+});

@@ -1,0 +1,163 @@
+/**
+ * Lints every Hindi and Hinglish string for ambiguous words, inconsistent terms or spellings, and verbs that agree
+ * with a person's gender.
+ */
+import { describe, expect, test } from 'vitest';
+import { SOURCE_FILES, textsOf } from './texts.ts';
+
+type LintedLanguage = 'hi' | 'hi-Latn';
+interface WordingRule {
+  readonly tongue: LintedLanguage;
+  readonly wrong: RegExp;
+  /** The preferred wording, and how the wrong wording could be misread. */
+  readonly why: string;
+  /** An example sentence that violates this rule. */
+  readonly planted: string;
+}
+
+/** Devanagari letters, excluding the full stop (।). Needed because `\b` matches only Latin words. */
+const LETTERS = '\\u0900-\\u0963\\u0966-\\u097F';
+const word = (text: string): RegExp =>
+  new RegExp(`(?<![${LETTERS}])(?:${text})(?![${LETTERS}])`, 'u');
+const hi = (text: string, why: string, planted: string): WordingRule => ({
+  tongue: 'hi',
+  wrong: word(text),
+  why,
+  planted,
+});
+const latn = (text: string, why: string, planted: string): WordingRule => ({
+  tongue: 'hi-Latn',
+  wrong: new RegExp(`\\b(?:${text})\\b`, 'iu'),
+  why,
+  planted,
+});
+
+/** Matches the placeholder, such as ‹who›, that stands for an interpolated person's name. */
+const PERSON = '‹(?:who|payer|reader)›';
+const RULES: readonly WordingRule[] = [
+  // Ambiguous words.
+  hi('चेक', 'a bank cheque: बैलेंस देखना', '‹who› का चेक'),
+  hi('नोट(?:ों)?', 'a banknote: hint, anti-entropy', 'नोट फेंक दिया'),
+  hi('राइट', 'right: लिखना, बदलाव', 'राइट का इंतज़ार'),
+  hi('पे', 'on: पेमेंट करना', '₹400 पे हुए'),
+  hi('मरा|मरे|मरी|मर (?:गया|गई|जाता|जाती)', 'people died: ख़त्म हुआ, खोए', 'रास्ते में मरे'),
+  hi('घड़ी जीत\\S*', 'a wristwatch won: घड़ी के हिसाब से नया जीतता है', 'सबसे नई घड़ी जीतती है'),
+  hi('भीड़', 'a mob: ग्राहक', 'भीड़ शुरू से मानी जाती है'),
+  hi('सब्र', 'a virtue: जवाब का इंतज़ार', 'कितना सब्र'),
+  hi('स्ट्रोक', 'an illness: लाइन', 'इस स्ट्रोक से'),
+  hi('रो', 'weep: पंक्ति', 'रो के नाम'),
+  latn('notes?', 'a banknote: hint, anti-entropy', 'Copies apne notes mila rahi hain'),
+  latn(
+    '(?<!Raft |Event )log(?! file| entr)',
+    'people: Raft log, or users and sab',
+    'Naye leader ke log ne badal diya',
+  ),
+  latn('(?<!up )to', 'to: toh', 'Network kate to'),
+  latn(
+    'use|ise|jise|kise|inhe|unhe|jinhe',
+    'English words: usko, isko, inko',
+    'woh use commit karta hai',
+  ),
+  latn('the|had|ant|gut', 'English words: tha, limit, aakhir, group', 'purane ₹500 the'),
+  latn(
+    'mara|mare|mari|mar (?:gaya|gayi|jaata|jaati)',
+    'people died: khatam hua, khoye',
+    'cut par mara',
+  ),
+  latn(
+    'ghadi jeet\\w*',
+    'a wristwatch won: ghadi ke hisaab se naya jeetta hai',
+    'Nayi ghadi jeetti hai',
+  ),
+  latn('takrav', 'no learner says it: conflict', 'Is run ke takrav: 1'),
+  latn('kho dena', 'to lose it by mistake: drop karna', 'Message: kho dena'),
+  latn('bheed', 'a mob: customers', 'Bina bheed'),
+  latn('sabr', 'a virtue: jawab ka wait', 'Kitna sabr'),
+  // "Runs" after a number reads as a cricket score.
+  hi('(?:\\d+|‹(?:n|runs)›) रन', 'cricket: … बार चलाया', '200 रन में नहीं मिली'),
+  latn('(?:\\d+|‹(?:n|runs)›) runs?', 'cricket: … baar chalaya', '200 runs mein nahi mili'),
+  // One term per concept.
+  hi('ग़ैर-हाज़िर|ग़ायब कॉपी', 'ऑफ़लाइन replica', 'ग़ैर-हाज़िर कॉपी'),
+  hi('वक़्त|(?<!-)टाइम(?!-आउट)', 'समय', 'राइट में कितना वक़्त'),
+  hi('सीनारियो|सीड', 'सिनेरियो, seed', 'एक ही सीनारियो'),
+  hi('स्टैंड-इन|बदले वाली', 'बैकअप replica', 'स्टैंड-इन भी'),
+  latn('gair-haazir|gayab copy', 'offline replica', 'Gair-haazir copies'),
+  latn('waqt|samay', 'time', 'kitna samay'),
+  latn('stand-in|badle wali', 'backup replica', 'Stand-in bhi'),
+  // Action labels use the infinitive; instructions to the reader use the polite form (कीजिए).
+  hi('करो|करें|बदलो|काटो|रोको|रोक लो', 'कीजिए, करना', 'नियम बदलो'),
+  latn('karo|karein|badlo|kaato|roko|rok lo', 'kijiye, karna', 'Rule badlo'),
+  // Verbs must not agree with the gender of a character (Asha, Ravi) or of the reader.
+  hi('आप [^।:]*(?:ते|ती) (?:हैं|हों|रहें)', 'जब तक पेज खुला है', 'जब तक आप देखते रहें'),
+  hi(
+    `${PERSON} (?!को|ने|का|के|की|से|और)[^।:]*(?:ते|ती) हैं`,
+    'through ने, को, का',
+    '‹who› BKC से बैलेंस पूछते हैं',
+  ),
+  latn(
+    'aap [^.:]*(?:te|ti) (?:hain|hon|rahein)',
+    'jab tak page khula hai',
+    'Aap todte hain, time chalta hai',
+  ),
+  {
+    tongue: 'hi-Latn',
+    wrong: new RegExp(`${PERSON} (?!ko|ne|ka|ke|ki|se|aur)[^.:]*(?:te|ti) hain\\b`, 'u'),
+    why: 'through ne, ko, ka',
+    planted: '‹who› BKC se balance poochte hain',
+  },
+  // Consistent spelling.
+  latn('nahin|ye|wo|voh|mei', 'nahi, yeh, woh, mein', 'ye hain'),
+  latn(
+    '\\w+aaiye|badliye|chaalu|kitno|inme|jisme|usme|kaunsa|kaunsi|paaya',
+    'see the others',
+    'Lagaaiye',
+  ),
+  latn('thin|gayin|huin|chalin', 'thi, gayi, hui, also of several', 'Sab copies maan gayin'),
+  hi('[०-९]+', 'Latin digits', '५ कॉपी'),
+];
+
+/** Strings that are exempt from the rules, each with a reason. */
+const ALLOWED: readonly (readonly [text: RegExp, why: string])[] = [
+  [/^\{from, to, amount\}$/, 'fields of a file'],
+];
+
+const nonEnglishTexts = (code: string, file: string) =>
+  textsOf(code, file).filter((found): found is [LintedLanguage, string] => found[0] !== 'en');
+
+const violations = (tongue: LintedLanguage, text: string): string[] =>
+  RULES.filter((rule) => rule.tongue === tongue && rule.wrong.test(text))
+    .filter(() => !ALLOWED.some(([allowed]) => allowed.test(text)))
+    .map(({ why }) => `${text}  →  ${why}`);
+
+const files = SOURCE_FILES.filter(
+  ([file, code]) => /hi-latn/.test(file) || /'hi-Latn'|[\u0900-\u097F]/u.test(code),
+);
+
+describe('the Hindi and Hinglish wording lint', () => {
+  test.each(RULES)('$tongue: flags “$planted”', ({ tongue, wrong, planted }) => {
+    expect(planted).toMatch(wrong);
+    expect(violations(tongue, planted)).not.toEqual([]);
+  });
+
+  test('extracts strings from all conditional branches, taking the language from the file or field name', () => {
+    const mixed = `export const a = { en: 'No', hi: 'नहीं', 'hi-Latn': (p) => p.n === 'x' ? 'ek' : \`\${count(p.n)} runs\` };`;
+    expect(nonEnglishTexts(mixed, 'rows.ts')).toEqual([
+      ['hi', 'नहीं'],
+      ['hi-Latn', 'ek'],
+      ['hi-Latn', '‹n› runs'],
+    ]);
+    expect(
+      nonEnglishTexts(`import { x } from 'to'; export const hi = { a: 'हाँ' };`, 'page/hi.ts'),
+    ).toEqual([['hi', 'हाँ']]);
+  });
+
+  test('finds no violation in the sources', () => {
+    const texts = files.flatMap(([file, code]) =>
+      nonEnglishTexts(code, file).flatMap(([tongue, text]) =>
+        violations(tongue, text).map((fault) => `${file}: ${fault}`),
+      ),
+    );
+    expect(files.length).toBeGreaterThan(60);
+    expect(texts).toEqual([]);
+  });
+});

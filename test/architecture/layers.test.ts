@@ -1,0 +1,62 @@
+import { readFileSync, readdirSync } from 'node:fs';
+import { posix } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { expect, test } from 'vitest';
+import { LAYERS } from './layers.ts';
+
+const root = fileURLToPath(new URL('../../src/', import.meta.url));
+/** Static, type-only, dynamic and glob imports, and re-exports. */
+const IMPORT =
+  /(?:^(?:import|export)\b[^;'(=]*?\bfrom|^import|\bimport\(|\.glob(?:<[^(]*>)?\()\s*['`]([^'`\s]+)['`]/gm;
+
+/** The start of `path` that the entry covers. */
+const covered = (entry: string, path: string): string | undefined =>
+  new RegExp(`^${entry.replaceAll('.', '\\.').replaceAll('*', '[^/]+')}`).exec(path)?.[0];
+
+function forbidden(file: string, text: string): string[] {
+  const [own] = Object.keys(LAYERS)
+    .filter((key) => covered(key, file))
+    .toSorted((a, b) => covered(b, file)!.length - covered(a, file)!.length);
+  const allowed = own ? [covered(own, file)!, own.replace(/.*\*\/$/, '$'), ...LAYERS[own]!] : [];
+  return [...text.matchAll(IMPORT)]
+    .map(([, path = '']) => (path.startsWith('.') ? posix.join(posix.dirname(file), path) : path))
+    .filter((path) => !allowed.some((entry) => covered(entry, path)))
+    .map((path) => `${file} -> ${path}`);
+}
+
+test('every source file imports only what the table of layers allows', () => {
+  const files = readdirSync(root, { recursive: true, encoding: 'utf8' })
+    .map((file) => file.replaceAll('\\', '/'))
+    .filter((file) => /\.(tsx?|mjs)$/.test(file));
+  expect(files.flatMap((file) => forbidden(file, readFileSync(root + file, 'utf8')))).toEqual([]);
+});
+
+test.each([
+  ['engine/checker/a.ts', '../protocol/raft/log.ts'],
+  ['engine/checker/weak/a.ts', '../search/b.ts'],
+  ['engine/protocol/raft/a.ts', '../../kernel/kernel.ts'],
+  ['engine/protocol/raft/a.ts', '../dynamo/ring.ts'],
+  ['engine/kernel/a.ts', 'valibot'],
+  ['engine/model.ts', './index.ts'],
+  ['engine/unlisted/a.ts', '../model.ts'],
+  ['unlisted/a.ts', '../engine/index.ts'],
+  ['share/a.ts', '../engine/scenario/types.ts'],
+  ['store/run/a.ts', '../app/b.ts'],
+  ['store/run/a.ts', 'react'],
+  ['ui/map/a.ts', '../../worker/run/b.ts'],
+  ['ui/protocols/raft/a.ts', '../dynamo/b.ts'],
+])('%s may not import %s', (file, path) => {
+  expect(forbidden(file, `import { x } from '${path}';`)).toHaveLength(1);
+});
+
+test.each([
+  `import type {\n  X,\n} from '../kernel/x.ts';`,
+  `import * as kernel from '../kernel/x.ts';`,
+  `import '../kernel/x.ts';`,
+  `export type * from '../kernel/x.ts';`,
+  `export const later = () => import('../kernel/x.ts');`,
+  `const all = import.meta.glob<{ a: B }>('../kernel/*.ts');`,
+])('finds a forbidden import written as %s', (text) => {
+  expect(forbidden('engine/checker/a.ts', text)).toHaveLength(1);
+  expect(forbidden('engine/network/a.ts', text)).toEqual([]);
+});

@@ -1,0 +1,123 @@
+/**
+ * What each part of src/ may import. A file follows the longest key that its path starts with, and may also
+ * import from below that key. A path ending in `/` covers a folder and everything below it, `*` stands for one
+ * name, and any other entry is a package. A new top-level or engine folder may import nothing until it is listed.
+ */
+const engine = (...folders: string[]) => [
+  'engine/model.ts',
+  ...folders.map((folder) => `engine/${folder}${/(\.ts|\*)$/.test(folder) ? '' : '/'}`),
+];
+const ENGINE = ['engine/index.ts', 'engine/internal.ts'];
+const RUNS = ['history', 'measure', 'scenario'];
+const SCENARIO_DATA = ['scenario/common.ts', 'scenario/types.ts'];
+
+/** Each of these folders may import those before it. */
+const ordered = (layer: string, folders: string[], others: string[]) =>
+  Object.fromEntries(
+    folders.map((folder, at) => [
+      `${layer}/${folder}/`,
+      [...folders.slice(0, at).map((lower) => `${layer}/${lower}/`), ...others],
+    ]),
+  );
+
+const UI = [
+  ...ENGINE,
+  'atlas/',
+  'i18n/',
+  'render/',
+  'store/',
+  'ui/*.css',
+  'react',
+  'react-dom',
+  'zustand',
+  'd3',
+  'uqr',
+  '@fontsource-variable',
+];
+const CLI = [...ENGINE, 'history-io/', 'scenario-io/', 'share/', 'i18n/', 'node:'];
+
+export const LAYERS: Readonly<Record<string, readonly string[]>> = {
+  'engine/model.ts': [],
+  'engine/*.ts': ['engine/'],
+  'engine/causality/': engine(),
+  'engine/history/': engine(),
+  'engine/kernel/': engine(),
+  'engine/network/': engine('kernel'),
+  'engine/validation/': [...engine(), 'valibot'],
+  'engine/datatypes/': engine(),
+  'engine/datatypes/*/': engine('datatypes/record.ts'),
+  // A checker sees only the history, and never a protocol.
+  'engine/checker/': engine('history'),
+  'engine/checker/*/': engine('history', 'checker/*.ts'),
+  'engine/protocol/': [...engine('datatypes', 'validation', 'kernel'), 'valibot'],
+  // A protocol never sees the kernel, the network, a checker or another protocol.
+  'engine/protocol/*/': [
+    ...engine('causality', 'datatypes', 'validation', 'kernel/delay.ts'),
+    ...engine('protocol/record.ts', 'protocol/delegate-out.ts', 'protocol/state-machine'),
+    'valibot',
+  ],
+  'engine/workload/': engine('kernel', 'history'),
+  'engine/measure/': engine('causality', 'kernel', 'history', 'checker'),
+  'engine/event-log/': [
+    ...engine('kernel', 'history', 'measure'),
+    ...engine('protocol/*/messages.ts', 'protocol/*/notes.ts'),
+  ],
+  'engine/scenario/': [
+    ...engine('checker', 'datatypes', 'event-log', 'history', 'kernel', 'measure', 'network'),
+    ...engine('protocol', 'validation', 'workload'),
+    'valibot',
+  ],
+  'engine/scenario/library/': engine(...SCENARIO_DATA, 'systems'),
+  'engine/reading/': [...engine(...RUNS, 'datatypes', 'validation'), 'valibot'],
+  'engine/lesson/': [...engine(...RUNS, 'checker', 'reading', 'validation'), 'valibot'],
+  'engine/lesson/library/': engine(...SCENARIO_DATA, 'lesson/types.ts'),
+  'engine/systems/': [
+    ...engine(...RUNS, 'datatypes', 'protocol/modes.ts', 'reading', 'validation'),
+    'valibot',
+  ],
+
+  'engine/laboratory/': engine(...RUNS, 'protocol/*/types.ts', 'protocol/*/settings-schema.ts'),
+  'engine/swarm/': engine('causality', 'datatypes', 'history', 'kernel', 'protocol', 'scenario'),
+  'engine/swarm/*/': [
+    ...engine('causality', 'datatypes', 'history', 'kernel', 'protocol', 'scenario'),
+    'engine/swarm/*.ts',
+  ],
+
+  'atlas/': ['topojson-client'],
+  'i18n/': ENGINE,
+  'share/': [...ENGINE, 'fflate'],
+  'history-io/': [...ENGINE, 'jsonc-parser'],
+  'scenario-io/': [...ENGINE, 'jsonc-parser'],
+  'render/': ['atlas/', 'd3', 'topojson-client'],
+  ...ordered(
+    'worker',
+    ['base', 'run', 'check', 'batch', 'space-time'],
+    [...ENGINE, 'history-io/', 'scenario-io/'],
+  ),
+  ...ordered(
+    'store',
+    ['state', 'run', 'opening', 'compare', 'persistence', 'jobs', 'lesson', 'editor', 'app'],
+    [...ENGINE, 'scenario-io/', 'share/', 'worker/', 'zustand/vanilla'],
+  ),
+  ...ordered('ui', ['base', 'text', 'protocols', 'map', 'proof', 'panels', 'page', 'shell'], UI),
+  'ui/protocols/*/': [...UI, 'ui/base/', 'ui/text/', 'ui/protocols/*.ts'],
+  '*.tsx': [...UI, 'ui/', 'worker/'],
+
+  'build/': ['node:', 'vite', '@vitejs/plugin-react'],
+  'cli/': [...CLI, '@valibot/to-json-schema'],
+  'cli/*.mjs': ['node:', 'vite'],
+  'cli/page-server.ts': ['node:', 'build/content-policy.ts', 'build/network-file.ts'],
+  // Benchmarks time single parts of the kernel and the worker, and the checker against the tests' naive one.
+  'cli/bench/': [
+    ...CLI,
+    'cli/*.ts',
+    'engine/kernel/',
+    'engine/history/',
+    'worker/run/',
+    '../test/',
+    'playwright',
+    'vite',
+    'flatqueue',
+    'tinyqueue',
+  ],
+};

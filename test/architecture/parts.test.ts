@@ -1,0 +1,69 @@
+/** The parts of `npm run prove` must together cover the full run, with each test run once. */
+import { readdirSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { expect, test } from 'vitest';
+import { root } from '../cli/command.ts';
+import { shellOrThrow, shell } from '../cli/shell.ts';
+import { PARTS, everything, filesOf } from '../parts.mjs';
+
+const parts = Object.values(PARTS);
+
+test('every step of the full prove run belongs to some part', () => {
+  expect(new Set(parts.flatMap(Object.keys))).toEqual(new Set(Object.keys(everything(true))));
+});
+
+test('every Vitest test belongs to exactly one part of the prove run', async () => {
+  const listed: { file: string }[] = JSON.parse(
+    await shellOrThrow('node_modules/.bin/vitest list --filesOnly --json', root),
+  );
+  const files = listed.map(({ file }) => relative(root, file));
+  expect(files.length).toBeGreaterThan(300);
+  const chosen = parts.flatMap(({ vitest }) =>
+    vitest ? [{ own: filesOf(vitest.paths!, files), titles: new RegExp(vitest.titles ?? '') }] : [],
+  );
+  // Vitest would treat an empty list as "all files".
+  expect(chosen.filter(({ own }) => own.length === 0)).toEqual([]);
+  for (const title of ['no-dedupe is found', 'pbs-ssd fits', 'any other title']) {
+    // Matches by path substring, as Vitest does.
+    const times = (file: string): number =>
+      chosen.filter(
+        ({ own, titles }) => titles.test(title) && own.some((name) => file.includes(name)),
+      ).length;
+    expect(files.filter((file) => times(file) !== 1)).toEqual([]);
+  }
+});
+
+test('the parts’ swarm seed ranges are contiguous and add up to the full run', () => {
+  let next = 0;
+  for (const { skip, runs } of parts.flatMap(({ swarm }) => swarm ?? [])) {
+    expect(skip).toBe(next);
+    next += runs;
+  }
+  expect(next).toBe(everything(true).swarm!.runs);
+});
+
+test('every browser test file belongs to exactly one complete set of shards, each with a build', () => {
+  const files = readdirSync(join(root, 'test/e2e'), { recursive: true, encoding: 'utf8' })
+    .filter((name) => /\.(spec|test)\./.test(name))
+    .map((name) => `test/e2e/${name}`);
+  expect(files.filter((file) => !file.endsWith('.spec.ts'))).toEqual([]);
+  const sharded = parts.flatMap(({ build, browsers }) =>
+    browsers ? [{ build, shard: browsers.shard, own: filesOf(browsers.paths!, files) }] : [],
+  );
+  expect(sharded.filter(({ build, own }) => !build || own.length === 0)).toEqual([]);
+  for (const file of files) {
+    const shards = sharded.filter(({ own }) => own.includes(file)).map(({ shard }) => shard);
+    expect(shards.length, file).toBeGreaterThan(0);
+    expect(shards, file).toEqual(shards.map((_, i) => `${i + 1}/${shards.length}`));
+  }
+});
+
+test('--list prints the part names, as does the error for an unknown part', async () => {
+  const listing = await shellOrThrow('node test/run.mjs --prove --list', root);
+  expect(listing.match(/^\S+/gm)).toEqual(Object.keys(PARTS));
+  expect(await shell('node test/run.mjs --prove --part swam', root)).toMatchObject({
+    code: 2,
+    stdout: '',
+    stderr: expect.stringContaining(listing),
+  });
+});

@@ -1,0 +1,93 @@
+/** The page, the store and the workers know systems only by their records. */
+import { parseSync } from 'vite';
+import { expect, test } from 'vitest';
+import { BUILT_IN_SYSTEMS } from '../../src/engine/internal.ts';
+import { SOURCE_FILES } from './texts.ts';
+
+const SYSTEMS = new Set<unknown>(BUILT_IN_SYSTEMS.map(({ scenario }) => scenario.name));
+
+/** Words that only look like a system's name. */
+const HOMONYMS = new Set(['ui/panels/consistency/model-choice.tsx merging']);
+
+interface Node {
+  readonly type?: string;
+  readonly start: number;
+  readonly end: number;
+  readonly [key: string]: unknown;
+}
+
+/** `scenario.name`, and `run.scenario`, which is a name too. */
+const NAME = /\bscenario(\??\.name)?$/;
+
+function offencesIn(file: string, code: string): string[] {
+  const found: string[] = [];
+  const source = (node: unknown): string => code.slice((node as Node).start, (node as Node).end);
+  const textOf = (node: unknown): unknown => {
+    const { type, value, quasis } = node as Node;
+    if (type !== 'TemplateLiteral') return type === 'Literal' ? value : undefined;
+    return (quasis as { value: { cooked: string } }[]).map((part) => part.value.cooked).join('*');
+  };
+  const isText = (node: unknown): boolean => typeof textOf(node) === 'string';
+  const visit = (value: unknown, parent?: Node): void => {
+    if (Array.isArray(value)) return value.forEach((one) => visit(one, parent));
+    if (typeof value !== 'object' || value === null) return;
+    const node = value as Node;
+    const { left, right, callee } = node as Record<string, Node>;
+    const text = textOf(node);
+    // `{ system: 'upi' }` is a link to a system, as in the glossary.
+    const isLink = parent?.type === 'Property' && source(parent['key']) === 'system';
+    const isCompared = (a: Node, b: Node): boolean => NAME.test(source(a)) && isText(b);
+    if (typeof text === 'string' && /engine\/systems\//.test(text)) found.push(`imports ${text}`);
+    if (SYSTEMS.has(text) && !isLink && !HOMONYMS.has(`${file} ${String(text)}`))
+      found.push(`names ${String(text)}`);
+    const key = node.type === 'Property' && !node['shorthand'] && (node['key'] as Node)['name'];
+    if (SYSTEMS.has(key)) found.push(`names ${String(key)}`);
+    const branches =
+      (node.type === 'BinaryExpression' &&
+        (isCompared(left!, right!) || isCompared(right!, left!)) &&
+        !source(node).startsWith('typeof ')) ||
+      (node.type === 'SwitchStatement' && NAME.test(source(node['discriminant']))) ||
+      (node.type === 'CallExpression' &&
+        (/\bscenario\.name\.(startsWith|endsWith|includes|match)$/.test(source(callee)) ||
+          (/^(\[|\/).*\.(includes|test)$/s.test(source(callee)) &&
+            NAME.test(source((node['arguments'] as Node[])[0])))));
+    if (branches) found.push(`branches on ${source(node).split('\n')[0]}`);
+    Object.values(node).forEach((child) => visit(child, node));
+  };
+  visit(parseSync(file, code, { lang: file.endsWith('x') ? 'tsx' : 'ts' }).program.body);
+  return found;
+}
+
+test('no file imports a system, names one, or branches on a scenario’s name', () => {
+  const files = SOURCE_FILES.filter(([file]) => /^(ui|store|worker)\//.test(file));
+  expect(files.length).toBeGreaterThan(100);
+  expect(
+    files.flatMap(([file, code]) => offencesIn(file, code).map((one) => `${file} ${one}`)),
+  ).toEqual([]);
+});
+
+test.each([
+  "import { CUT } from '../../engine/systems/paytm/scenario.ts';",
+  "export { TRAINS } from '../engine/systems/trains/index.ts';",
+  'const late = import(`../engine/systems/${name}/index.ts`);',
+  "const shown = scenario.name === 'mine';",
+  "const shown = 'india' !== state.run.scenario;",
+  "const shown = scenario.name.startsWith('up');",
+  "const shown = ['india', 'mumbai'].includes(scenario.name);",
+  'const shown = /^upi/.test(scenario.name);',
+  "switch (scenario.name) { case 'mine': break; }",
+  "const WALLET = 'paytm';",
+  'const PAGES = { trains: Boards };',
+  "const PAGES = { 'upi-evening': Payments };",
+])('rejects %s', (code) => {
+  expect(offencesIn('ui/planted.ts', code)).not.toEqual([]);
+});
+
+test.each([
+  "import { BUILT_IN_SYSTEMS } from '../engine/internal.ts';",
+  'const isSame = scenario.name === before.scenario.name;',
+  "const isBuiltIn = typeof run.scenario === 'string';",
+  "const example = { system: 'upi', try: 'pending' };",
+])('accepts %s', (code) => {
+  expect(offencesIn('ui/planted.ts', code)).toEqual([]);
+});

@@ -1,0 +1,82 @@
+/** Extracts user-visible strings from the sources, including all conditional branches. */
+import { readFileSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { parseSync } from 'vite';
+
+export type Language = 'en' | 'hi' | 'hi-Latn';
+
+const SOURCES = join(import.meta.dirname, '../../src');
+export const SOURCE_FILES = readdirSync(SOURCES, { recursive: true, encoding: 'utf8' })
+  .filter((file) => /\.tsx?$/.test(file))
+  .map((file) => [file.replaceAll('\\', '/'), readFileSync(join(SOURCES, file), 'utf8')] as const);
+
+interface Node {
+  readonly type?: string;
+  readonly [key: string]: unknown;
+}
+
+/** Interpolated fields that keep their name in the placeholder. All others become ‹›. */
+const NAMED_FIELDS = new Set(['who', 'payer', 'reader', 'n', 'runs']);
+
+/** The placeholder for an interpolated expression: `count(p.n)` becomes ‹n›. */
+function placeholderOf(node: Node): string {
+  if (node.type === 'MemberExpression') {
+    const name = String((node['property'] as Node)['name']);
+    return NAMED_FIELDS.has(name) ? `‹${name}›` : '‹›';
+  }
+  if (node.type === 'CallExpression') {
+    const [first] = node['arguments'] as readonly Node[];
+    return first ? placeholderOf(first) : '‹›';
+  }
+  return '‹›';
+}
+
+const languageOf = (name: string): Language | undefined =>
+  name === 'en' || name === 'hi' ? name : /^hi-?latn$/i.test(name) ? 'hi-Latn' : undefined;
+
+/**
+ * Lists the strings in `code`, each with the language named by its file, field or constant. Other strings in
+ * `i18n/` count as English.
+ */
+export function textsOf(code: string, file: string): [Language, string][] {
+  const { program } = parseSync(file, code, { lang: file.endsWith('x') ? 'tsx' : 'ts' });
+  const found: [Language, string][] = [];
+  const visit = (value: unknown, language: Language | undefined): void => {
+    if (Array.isArray(value)) return value.forEach((one) => visit(one, language));
+    if (typeof value !== 'object' || value === null) return;
+    const node = value as Node;
+    // Some objects, such as source positions, have no type.
+    const type = node.type ?? '';
+    if (/^(Import|Export(Named|All))Declaration$/.test(type) && node['source']) return;
+    if (type === 'BinaryExpression' || type.startsWith('TS')) {
+      // Skips comparisons and types, but visits the operand of `satisfies` or `as`.
+      if (node['expression']) visit(node['expression'], language);
+      return;
+    }
+    if (type === 'ImportExpression') return;
+    if (type === 'SwitchCase') return visit(node['consequent'], language);
+    if (type === 'VariableDeclarator')
+      return visit(node['init'], languageOf(String((node['id'] as Node)['name'])) ?? language);
+    if (type === 'Property') {
+      const key = node['key'] as Node;
+      const name = String(key['name'] ?? key['value']);
+      return visit(node['value'], languageOf(name) ?? language);
+    }
+    if (language && type === 'Literal' && typeof node['value'] === 'string') {
+      found.push([language, node['value']]);
+    }
+    if (type === 'TemplateLiteral') {
+      const filled = node['expressions'] as readonly Node[];
+      const quasis = node['quasis'] as readonly { readonly value: { readonly cooked: string } }[];
+      const text = quasis.map(({ value: { cooked } }, at) => {
+        const one = filled[at];
+        return one ? cooked + placeholderOf(one) : cooked;
+      });
+      if (language) found.push([language, text.join('')]);
+    }
+    Object.values(node).forEach((child) => visit(child, language));
+  };
+  const named = file.split(/[/.]/).map(languageOf).find(Boolean);
+  visit(program.body, named ?? (file.startsWith('i18n/') ? 'en' : undefined));
+  return found;
+}

@@ -1,0 +1,252 @@
+/** Tests side-by-side comparison: interventions apply to all systems, and the view survives a reload. */
+import type { Locator, Page } from '@playwright/test';
+import { MUMBAI_CUTS } from '../../src/engine/scenario/library/mumbai.ts';
+import { en as says } from '../../src/i18n/compare/en.ts';
+import { personName } from '../../src/i18n/names.ts';
+import { axeViolations, injectAxe } from './steps/axe.ts';
+import { CATALOGUES } from './steps/languages.ts';
+import { openRun, runOf } from './run-by-link.ts';
+import { layoutDefects } from './steps/layout-defects.ts';
+import * as on from './steps/page.ts';
+import { smallText } from './steps/small-text.ts';
+import type { Visit } from './steps/page.ts';
+import { draw, finger, lineAcross, mouse } from './steps/strokes.ts';
+import { expect, test } from './steps/test.ts';
+
+const ISLAND = MUMBAI_CUTS[0]!.fibres;
+
+async function compared(page: Page): Promise<Visit> {
+  const visit = await on.visit(page);
+  await on.skip(visit);
+  return beside(visit);
+}
+
+async function beside(visit: Visit): Promise<Visit> {
+  const { page } = visit;
+  await on.button(visit, visit.words.bar.beside).click();
+  await expect(page.getByRole('region', { name: says.title })).toBeVisible();
+  return visit;
+}
+
+const system = (page: Page, n: number, of: number): Locator =>
+  page.getByRole('region', { name: says.system({ n, of }) });
+
+/** Locates the Pay button, which is shared by all compared systems. */
+const pay = (visit: Visit, person: on.Person, amount: number): Locator =>
+  on.button(visit, visit.words.phone.payLabel({ name: personName(visit.words, person), amount }));
+
+/** Locates the number shown next to the bar with this label. */
+const figure = (within: Locator, label: string): Locator =>
+  within
+    .locator('.lane-bar', { has: within.page().getByText(label, { exact: true }) })
+    .locator('b');
+
+test('one press shows all three modes in aligned rows, with nothing to scroll', async ({
+  page,
+}) => {
+  const visit = await on.visit(page);
+  await on.skip(visit, { traffic: true });
+  await expect(on.traffic(visit, 'light')).toBeChecked();
+  await page.keyboard.press('1');
+  await beside(visit);
+  await expect(
+    page.getByText(/^Available on both sides: AP \(100\s%\)\s· Linearizable: CP\s· Fastest: AP /),
+  ).toBeVisible();
+  await page.keyboard.press(' ');
+  for (const label of ['South', 'North', 'violations', 'lost writes', 'p50', 'p99']) {
+    const figures = [1, 2, 3].map((n) => figure(system(page, n, 3), label));
+    for (const each of figures) await expect(each).toBeInViewport({ ratio: 1 });
+    const tops = await Promise.all(figures.map(async (each) => (await each.boundingBox())?.y));
+    expect(new Set(tops).size).toBe(1);
+  }
+  expect(await layoutDefects(page)).toEqual([]);
+  await injectAxe(page);
+  expect(await axeViolations(page)).toEqual([]);
+  await page.setViewportSize({ width: 360, height: 640 });
+  await page.getByRole('button', { name: says.close }).click();
+  await beside(visit);
+  const results = page.getByRole('list', { name: says.ends });
+  await expect(figure(results, 'p99')).toHaveCount(2);
+  await expect(results).toBeInViewport({ ratio: 1 });
+  expect(await layoutDefects(page)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
+});
+
+test('a cut on one map and a payment apply to all systems, and each shows its own figures @prove', async ({
+  page,
+}) => {
+  const visit = await compared(page);
+  const { words } = visit;
+  // Turn off slow motion: only the outcomes matter here.
+  await page.getByRole('button', { name: new RegExp(`^${words.speed.label}`) }).click();
+  await page.getByRole('radio', { name: '1x' }).check();
+  await page.keyboard.press('Escape');
+  await draw(mouse(page), await lineAcross(page, ISLAND, '.lane:nth-child(2) .map-stage'));
+  for (const n of [1, 2, 3]) {
+    await expect(
+      system(page, n, 3).getByRole('button', { name: /, cut\. Repair it$/ }),
+    ).toHaveCount(ISLAND.length);
+  }
+  await pay(visit, 'asha', 400).click();
+  await expect(system(page, 2, 3).getByText(words.outcome.paid)).toBeVisible();
+  // The payment may fail or stay pending; it just must not be acknowledged.
+  const refused = new RegExp(`${words.outcome.failed}|${words.outcome.pending}`);
+  await expect(system(page, 1, 3).getByText(refused)).toBeVisible();
+  await pay(visit, 'ravi', 300).click();
+  await expect(system(page, 1, 3).getByText(words.outcome.paid)).toBeVisible();
+  await page.keyboard.press('0');
+  const expectFigures = async (): Promise<void> => {
+    await expect(figure(system(page, 2, 3), 'lost writes')).toHaveText('1');
+    await expect(figure(system(page, 2, 3), 'violations')).toHaveText('1');
+    await expect(figure(system(page, 1, 3), 'South')).toContainText('0/1');
+    await expect(figure(system(page, 1, 3), 'violations')).toHaveText('0');
+  };
+  await expectFigures();
+  await page.keyboard.press(' ');
+  await injectAxe(page);
+  expect(await axeViolations(page)).toEqual([]);
+
+  // The URL holds the whole comparison.
+  await page.reload();
+  await expectFigures();
+  // The browser's Back button returns to the single-system view.
+  await page.goBack();
+  await expect(page.locator('.lane')).toHaveCount(0);
+  await expect(on.phone(visit, 'asha')).toBeVisible();
+});
+
+test('each system shows its correct mode while a long run is still being simulated @prove', async ({
+  page,
+}) => {
+  const settings = [{ path: 'crowd.size', value: 12 }];
+  const long = runOf('cp', { interventions: [], settings });
+  await openRun(page, long, 120_000_000);
+  await beside({ page, words: CATALOGUES.en, language: 'en' });
+  const [second, third] = [system(page, 2, 3), system(page, 3, 3)];
+  await expect(second.getByRole('progressbar')).toBeVisible();
+  const modes = [second, third].map((one) => one.getByRole('combobox').inputValue());
+  expect(await Promise.all(modes)).toEqual(['ap', 'tunable']);
+  // Confirms that the modes were read before the simulation had caught up.
+  await expect(second.getByRole('progressbar')).toBeVisible();
+});
+
+test('the banner shown while viewing the past covers no control @prove', async ({ page }) => {
+  const visit = await compared(page);
+  await page.getByRole('slider').focus();
+  await page.keyboard.press('ArrowLeft');
+  const notice = page.locator('.time-past');
+  const covered = () =>
+    notice.evaluate((plate) => {
+      const { left, right, top, bottom } = plate.getBoundingClientRect();
+      return [...document.querySelectorAll('button, select')]
+        .filter((one) => !plate.contains(one))
+        .filter((one) => {
+          const box = one.getBoundingClientRect();
+          return box.left < right && box.right > left && box.top < bottom && box.bottom > top;
+        })
+        .map((one) => one.outerHTML.slice(0, 120));
+    });
+  await expect(notice).toBeVisible();
+  // Poll, because the banner slides in from below.
+  await expect.poll(covered).toEqual([]);
+  await page.getByRole('button', { name: /^Remove system 3/ }).click();
+  await expect(on.button(visit, says.add)).toBeVisible();
+  await expect.poll(covered).toEqual([]);
+});
+
+test('in presenter view, the comparison has no small text and nothing overflows its column @prove', async ({
+  page,
+}) => {
+  const visit = await compared(page);
+  const { more } = visit.words.bar;
+  await on.button(visit, more).click();
+  await page.getByRole('button', { name: new RegExp(`^${visit.words.doors.room}`) }).click();
+  await expect(page.locator('html[data-room]')).toHaveCount(1);
+  await page.keyboard.press('1');
+  await pay(visit, 'asha', 400).click();
+  await expect(system(page, 2, 3).getByText(visit.words.outcome.paid)).toBeVisible();
+  const faults = async () => [
+    ...(await smallText(page)),
+    ...(await page.evaluate(() =>
+      [...document.querySelectorAll<HTMLElement>('.lanes :is(h1 ~ p, b, output, button, span)')]
+        .filter((one) => one.offsetWidth > 2 && one.closest('.map') === null)
+        .filter(
+          (one) =>
+            one.getBoundingClientRect().right >
+            one.closest('section')!.getBoundingClientRect().right,
+        )
+        .map((one) => one.textContent),
+    )),
+  ];
+  expect(await faults()).toEqual([]);
+  await page.getByRole('button', { name: /^Remove system 3/ }).click();
+  await expect(page.locator('.lane')).toHaveCount(2);
+  expect(await faults()).toEqual([]);
+});
+
+test('presenter view shows the fastest mode and the site names in large type @prove', async ({
+  page,
+}) => {
+  const visit = await compared(page);
+  await on.openMenu(visit);
+  await on.rowOf(visit, visit.words.doors.room).click();
+  await expect(page.locator('html[data-room]')).toHaveCount(1);
+  await pay(visit, 'asha', 400).click();
+  const headline = page.getByText(/Fastest: AP \([\d.]+\sms\)$/);
+  await expect(headline).toBeVisible();
+  const p50 = figure(system(page, 2, 3), 'p50');
+  await expect(headline).toContainText((await p50.textContent()) ?? 'no figure');
+  const sizeOf = (one: Locator) =>
+    one.evaluate((element) => Number.parseFloat(getComputedStyle(element).fontSize));
+  expect(await sizeOf(headline)).toBeGreaterThanOrEqual(26);
+  expect(await sizeOf(p50)).toBeGreaterThanOrEqual(24);
+  for (const place of ['Worli', 'BKC', 'Andheri', 'Vashi']) {
+    expect(
+      await sizeOf(system(page, 2, 3).locator('svg text', { hasText: place })),
+    ).toBeGreaterThan(23);
+  }
+});
+
+test('the comparison fits at 640 x 360 (a landscape phone, or 200% zoom) @prove', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 640, height: 360 });
+  const visit = await compared(page);
+  await pay(visit, 'asha', 400).click();
+  const ends = page.getByRole('list', { name: says.ends }).getByRole('listitem');
+  await expect(ends.filter({ hasText: '1/1' })).toHaveCount(2);
+  const parts = [
+    system(page, 1, 2).locator('.map-stage'),
+    system(page, 1, 2).getByRole('list'),
+    ends.nth(0),
+    ends.nth(1),
+    on.button(visit, says.close),
+    // The amount is left out: it is capped by the remaining balance.
+    page.getByRole('button', { name: /^Ravi: pay/ }),
+  ];
+  for (const part of parts) await expect(part).toBeInViewport({ ratio: 0.98 });
+  const box = await parts[0]!.boundingBox();
+  expect(box?.height).toBeGreaterThan(200);
+  expect(await layoutDefects(page)).toEqual([]);
+});
+
+test('a phone compares two systems and switches between them by swipe or button @touch-only @prove', async ({
+  page,
+}) => {
+  const visit = await compared(page);
+  const [first, second] = [system(page, 1, 2), system(page, 2, 2)];
+  await expect(first.locator('.map-stage')).toBeInViewport({ ratio: 0.9 });
+  await expect(second.locator('.map-stage')).not.toBeInViewport();
+  const phones = await first.getByRole('list').boundingBox();
+  if (!phones) throw new Error('nothing to swipe over');
+  const { x, width, height } = phones;
+  const y = phones.y + height / 2;
+  const swipe = Array.from({ length: 14 }, (_, i) => ({ x: x + width * (0.9 - i * 0.06), y }));
+  await draw(await finger(page), swipe);
+  await expect(second.locator('.map-stage')).toBeInViewport({ ratio: 0.9 });
+  await page.getByRole('button', { name: /^CP Raft\s*, System 1 of 2$/ }).click();
+  await expect(first.locator('.map-stage')).toBeInViewport({ ratio: 0.9 });
+  // The results of both systems appear below, whichever map is visible.
+  await pay(visit, 'asha', 400).click();
+  await expect(page.getByRole('list', { name: says.ends }).getByText(/^1\/1/)).toHaveCount(2);
+});

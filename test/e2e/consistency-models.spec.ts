@@ -1,0 +1,107 @@
+/** Checks that the consistency models panel shows the expected verdicts for pinned runs and histories. */
+import type { Locator, Page } from '@playwright/test';
+import { CONSISTENCY_MODELS, createSimulation } from '../../src/engine/index.ts';
+import type { ConsistencyModel, Run } from '../../src/engine/index.ts';
+import { writeHistories } from '../../src/history-io/write.ts';
+import { rows } from '../../src/ui/panels/consistency/rows.ts';
+import type { Language } from '../../src/i18n/load.ts';
+import { PINNED_HISTORIES, PINNED_RUNS } from '../pinned/ladder.ts';
+import { waitForFreePlay, fragmentOf, openRun, runOf } from './run-by-link.ts';
+import { axeViolations, injectAxe } from './steps/axe.ts';
+import {
+  CHECKER_CATALOGUES,
+  violatedModelsIn,
+  check,
+  waitForVerdicts,
+  openHistories,
+} from './steps/histories.ts';
+import { CATALOGUES, presetLanguage } from './steps/languages.ts';
+import { expect, test } from './steps/test.ts';
+
+const ordered = (models: readonly ConsistencyModel[]): ConsistencyModel[] =>
+  CONSISTENCY_MODELS.filter((model) => models.includes(model));
+
+/** Opens a run at its end, then opens the consistency models panel from See why. */
+async function openModelsAtEnd(page: Page, run: Run, language: Language = 'en'): Promise<Locator> {
+  const { duration } = createSimulation(run).scenario;
+  await presetLanguage(page, language, true);
+  await page.goto(`./#${fragmentOf(run, duration)}`);
+  await waitForFreePlay(page);
+  return openModels(page, language);
+}
+
+async function openModels(page: Page, language: Language = 'en'): Promise<Locator> {
+  const { says } = CHECKER_CATALOGUES[language];
+  await page.getByRole('button', { name: CATALOGUES[language].verdict.seeWhy }).click();
+  await page
+    .getByRole('button', { name: new RegExp(`^${rows.ladder.label[language].title}`) })
+    .click();
+  const panel = page.getByRole('dialog', { name: says.ladder.title });
+  await expect(panel.locator('.ladder')).toBeVisible();
+  return panel;
+}
+
+const LANGUAGES = ['en', 'hi-Latn', 'hi'] as const;
+
+PINNED_RUNS.forEach(({ what, run, broken }, at) => {
+  const language = LANGUAGES[at % LANGUAGES.length]!;
+  // Only the second run is tested without PROVE=1.
+  test(`marks the violated consistency models: ${what} (${language}) @touch${at === 1 ? '' : ' @prove'}`, async ({
+    page,
+  }) => {
+    const panel = await openModelsAtEnd(page, run, language);
+    expect(await violatedModelsIn(panel)).toEqual(ordered(broken));
+    // Each violated model has one visible mark: in the diagram, or in the list if there is no diagram.
+    const marks = panel.locator('.ladder .standing-mark-broken path:first-child');
+    await expect(marks.filter({ visible: true })).toHaveCount(broken.length);
+    const { ladder } = CHECKER_CATALOGUES[language].says;
+    for (const model of broken) {
+      const station = panel.getByRole('listitem').filter({ hasText: ladder.models[model].name });
+      await expect(station.getByText(ladder.standings.broken, { exact: true })).toBeVisible();
+    }
+    await injectAxe(page);
+    expect(await axeViolations(page)).toEqual([]);
+  });
+});
+
+test('imported histories show their violated consistency models, each with a proof @prove', async ({
+  page,
+}) => {
+  const { says } = CHECKER_CATALOGUES.en;
+  await openRun(page, runOf('cp'), 3_800_000);
+  const panel = await openHistories(page);
+  const histories = PINNED_HISTORIES.map(({ history }) => history);
+  await check(panel, 'litmus.jsonl', writeHistories(histories, 'jsonl'));
+  for (const { what, history, broken } of PINNED_HISTORIES) {
+    await panel.getByRole('button', { name: new RegExp(`^${history.id}\\b`) }).click();
+    await waitForVerdicts(panel);
+    expect([what, await violatedModelsIn(panel)]).toEqual([what, ordered(broken)]);
+    const proofs = panel.locator('.ladder li[data-standing=broken] summary');
+    await expect(proofs).toHaveCount(broken.length);
+    await proofs.last().click();
+    await expect(panel.locator('.ladder details[open] p').last()).toBeVisible();
+    await panel.getByRole('button', { name: says.all }).click();
+  }
+});
+
+test('a model is shown as untested until the run has operations that exercise it @prove', async ({
+  page,
+}) => {
+  const { ladder } = CHECKER_CATALOGUES.en.says;
+  await openRun(page, runOf('cp', { interventions: [] }), 2_000_000);
+  await page.keyboard.press('q');
+  await expect(page.locator('.phone-row[data-client=asha] output')).toContainText('Paid');
+  const panel = await openModels(page);
+  const backwards = panel
+    .getByRole('listitem')
+    .filter({ hasText: ladder.models['monotonic-reads'].name });
+  await expect(backwards).toContainText(ladder.standings.vacuous);
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('Space');
+  for (const _ of [1, 2]) {
+    await page.getByRole('button', { name: /Asha.*check|Check.*Asha/i }).click();
+    await expect(page.locator('.phone-row[data-client=asha] output')).toContainText('Checked');
+  }
+  await openModels(page);
+  await expect(backwards).toContainText(ladder.standings.held({ n: 2 }));
+});

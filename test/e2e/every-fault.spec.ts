@@ -1,0 +1,59 @@
+/**
+ * For each fault and input method: apply, undo, redo, and check that repeating it is a no-op. Then check that the
+ * shared link replays identically in Node and in a fresh page. `npm test` rotates the input methods over the
+ * faults; `prove` tests every combination.
+ */
+import { createSimulation } from '../../src/engine/index.ts';
+import { en as words } from '../../src/i18n/en.ts';
+import { expectHash, openRun, runOf, readShareLink } from './run-by-link.ts';
+import { INITIAL_FAULTS, FAULT_CASES, UserDriver, INPUT_METHODS } from './steps/faults.ts';
+import type { FaultCase } from './steps/faults.ts';
+import { expect, test } from './steps/test.ts';
+
+const START = 1_000_000;
+const EVERY = Boolean(process.env['PROVE']);
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+async function applyUndoRedo(user: UserDriver, fault: FaultCase): Promise<void> {
+  await fault.act(user);
+  if (fault.done !== null) await user.told(fault.done);
+  // By keyboard, one fault may take several interventions, one per link.
+  for (const _ of fault.kinds(user.way)) {
+    await user.undo();
+    await user.told(words.notices.undone({ what: '' }).split(':')[0]!);
+  }
+  await user.told(fault.undone);
+  for (const _ of fault.kinds(user.way)) await user.redo();
+  await (fault.again ?? fault.act)(user);
+  await user.told(fault.nothing);
+}
+
+INPUT_METHODS.forEach((way, turn) => {
+  // Only in `prove`: the component tests already cover every fault in `npm test`.
+  const tag = way === 'touch' ? ' @touch-only @prove' : ' @prove';
+  const deeds = FAULT_CASES.filter((_, i) => EVERY || i % INPUT_METHODS.length === turn);
+
+  test(`faults can be applied, undone, redone and replayed by ${way}: ${deeds.map(({ name }) => name).join(', ')}${tag}`, async ({
+    page,
+  }) => {
+    await openRun(
+      page,
+      runOf('ap', { interventions: INITIAL_FAULTS.map((act) => ({ ...act })) }),
+      START,
+    );
+    const user = new UserDriver(page, way);
+    for (const fault of deeds) await test.step(fault.name, () => applyUndoRedo(user, fault));
+    await user.close();
+
+    const { fragment, link } = await readShareLink(page);
+    const kinds = link.run.interventions.slice(INITIAL_FAULTS.length).map(({ kind }) => kind);
+    expect(kinds).toEqual(deeds.flatMap((fault) => fault.kinds(way)));
+    const again = createSimulation(link.run);
+    again.runUntil(link.playhead);
+    expect(again.prefixHash()).toBe(link.prefixHash);
+    await page.goto('about:blank');
+    await page.goto(`./#${fragment}`);
+    await expectHash(page, again.traceHash());
+  });
+});

@@ -1,0 +1,301 @@
+/** Tests fault injection in the built app by mouse, touch and keyboard, with undo and shared links. */
+import type { Locator, Page } from '@playwright/test';
+import { createSimulation } from '../../src/engine/index.ts';
+import { rows } from '../../src/ui/panels/faults/rows.ts';
+import { en as hands } from '../../src/i18n/faults/en.ts';
+import { en as words } from '../../src/i18n/en.ts';
+import { expectHash, openRun, runOf, readShareLink } from './run-by-link.ts';
+import { axeViolations, injectAxe } from './steps/axe.ts';
+import { draw, finger, loopAround, mouse, rendered } from './steps/strokes.ts';
+import { expect, test } from './steps/test.ts';
+
+const START = 1_000_000;
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+const dialog = (page: Page): Locator => page.getByRole('dialog');
+const bar = (page: Page, name: string): Locator =>
+  page.locator('footer.bar').getByRole('button', { name });
+const sign = (page: Page, host: string): Locator => page.locator(`.map-sign[data-host=${host}]`);
+const cable = (page: Page, fibre: string): Locator =>
+  page.locator(`.map-cable[data-fibre=${fibre}]`);
+const menu = (page: Page, thing: string): Locator =>
+  page.getByRole('group', { name: hands.menu({ thing }) });
+
+async function openFaultFreeRun(page: Page): Promise<void> {
+  await openRun(page, runOf('ap', { interventions: [] }), START);
+  await expect(sign(page, 'worli')).toBeVisible();
+}
+
+/** Asserts that the toast, which screen readers announce, contains `sentence`. */
+async function expectToast(page: Page, sentence: string): Promise<void> {
+  await expect(page.locator('.toast')).toContainText(sentence);
+}
+
+async function openFaultPanel(page: Page, part: keyof typeof hands.parts): Promise<Locator> {
+  await page.getByRole('button', { name: words.bar.more, exact: true }).click();
+  await dialog(page)
+    .getByRole('button', { name: new RegExp(`^${rows.break.label.en.title}`) })
+    .click();
+  await dialog(page).getByRole('button', { name: hands.parts[part], exact: true }).click();
+  return dialog(page);
+}
+
+const group = (panel: Locator, name: string): Locator => panel.getByRole('group', { name });
+
+test('the fault panel applies each fault, reports a repeat as a no-op, and supports undo and redo @touch', async ({
+  page,
+}) => {
+  await openFaultFreeRun(page);
+  const panel = await openFaultPanel(page, 'copy');
+  const choose = (name: string) => panel.getByRole('radio', { name, exact: true }).check();
+  const press = async (button: Locator, done: string, nothing: string) => {
+    await button.click();
+    await expectToast(page, done);
+    await button.click();
+    await expectToast(page, nothing);
+  };
+  await choose('Worli');
+  const pause = panel.getByRole('button', { name: hands.copy.pause, exact: true });
+  const worli = { place: 'Worli' };
+  await press(pause, hands.done.pause(worli), hands.nothing.pause(worli));
+  await expect(sign(page, 'worli')).toHaveAccessibleName(/paused/);
+  await bar(page, words.bar.undo).click();
+  await expectToast(page, words.notices.undone({ what: hands.undone.pause(worli) }));
+  await expect(sign(page, 'worli')).not.toHaveAccessibleName(/paused/);
+  await page.locator('.toast').getByRole('button', { name: words.bar.redo }).click();
+  await expect(sign(page, 'worli')).toHaveAccessibleName(/paused/);
+  const resume = panel.getByRole('button', { name: hands.copy.resume, exact: true });
+  await press(resume, hands.done.resume(worli), hands.nothing.resume(worli));
+  await press(
+    panel.getByRole('button', { name: hands.copy.crash, exact: true }),
+    hands.done.crash(worli),
+    hands.nothing.crash(worli),
+  );
+  await expect(sign(page, 'worli')).toHaveAccessibleName(/down/);
+  await press(
+    panel.getByRole('button', { name: hands.copy.restart, exact: true }),
+    hands.done.restart(worli),
+    hands.nothing.restart(worli),
+  );
+  await press(
+    group(panel, hands.copy.clock).getByRole('button', { name: '+2', exact: false }).first(),
+    'ahead now',
+    hands.nothing.skew(worli),
+  );
+  await group(panel, hands.copy.disk).getByRole('spinbutton').fill('35');
+  await group(panel, hands.copy.disk).getByRole('spinbutton').press('Enter');
+  await expectToast(page, hands.done.disk({ place: 'Worli', by: 35_000 }));
+
+  await panel.getByRole('button', { name: hands.parts.cable, exact: true }).click();
+  await choose('Harbour');
+  const harbour = { cable: 'The harbour cable' };
+  await press(
+    group(panel, hands.cable.loss).getByRole('button', { name: /^20/ }),
+    hands.done.loss({ ...harbour, share: 0.2 }),
+    hands.nothing.loss(harbour),
+  );
+  await press(
+    group(panel, hands.cable.extra).getByRole('button', { name: /^\+100/ }),
+    hands.done.extra({ ...harbour, by: 100_000 }),
+    hands.nothing.extra(harbour),
+  );
+  await expect(cable(page, 'harbour')).toHaveAccessibleName(/\+100\sms, 20\s% loss/);
+  const table = panel.getByRole('table', { name: hands.cable.table });
+  await table.getByRole('button', { name: 'Cut the Airoli cable' }).click();
+  await expect(cable(page, 'airoli')).toHaveAccessibleName(/cut/);
+  await table.getByRole('button', { name: 'Repair the Airoli cable' }).click();
+  await expect(cable(page, 'airoli')).not.toHaveAccessibleName(/cut\. Repair/);
+
+  await panel.getByRole('button', { name: hands.parts.phone, exact: true }).click();
+  await press(
+    panel.getByRole('button', { name: 'Vashi', exact: true }),
+    hands.done.move({ who: 'Asha', place: 'Vashi' }),
+    hands.nothing.move({ who: 'Asha', place: 'Vashi' }),
+  );
+  const asha = page.locator('.map-person[data-client=asha]');
+  await expect(asha).toHaveAccessibleName('Asha, at Vashi');
+  const { link } = await readShareLink(page);
+  const again = createSimulation(link.run);
+  again.runUntil(link.playhead);
+  expect(again.prefixHash()).toBe(link.prefixHash);
+  const kinds = link.run.interventions.map(({ kind }) => kind).join(' ');
+  expect(kinds).toBe('pause resume crash restart skew set set set cut heal move');
+});
+
+test('messages can be blocked one way, both ways or from one host, and held and released @touch @prove', async ({
+  page,
+}) => {
+  await openFaultFreeRun(page);
+  const panel = await openFaultPanel(page, 'pair');
+  const cell = (from: string, to: string, shown: 'hears' | 'blocked' | 'held'): Locator =>
+    panel.getByRole('button', { name: hands.pair.cell({ from, to, shown }), exact: true });
+  await cell('Worli', 'BKC', 'hears').click();
+  await expectToast(page, 'Messages from Worli to BKC are blocked now.');
+  await expect(page.locator('.map-way-block .map-chevron')).toHaveCount(3);
+  await cell('BKC', 'Worli', 'hears').click();
+  await expect(page.locator('.map-way-block')).toHaveCount(2);
+  await expect(page.locator('.map-chevron')).toHaveCount(0);
+  await cell('BKC', 'Worli', 'blocked').click();
+  await panel
+    .getByRole('button', { name: hands.pair.says({ place: 'Worli' }), exact: true })
+    .click();
+  await expectToast(page, 'Messages from Worli are blocked now.');
+  await expect(page.locator('.map-tag')).toHaveText([hands.mute.dumb]);
+  await panel
+    .getByRole('button', { name: hands.pair.says({ place: 'Worli' }), exact: true })
+    .click();
+  await expectToast(page, 'Messages from Worli are no longer blocked.');
+  await panel.getByRole('radio', { name: hands.pair.holds }).check();
+  await cell('Andheri', 'Vashi', 'hears').click();
+  await expectToast(page, 'Messages from Andheri to Vashi are held back now.');
+  await cell('Andheri', 'Vashi', 'held').click();
+  await expectToast(page, 'Held messages from Andheri to Vashi are delivered now.');
+  await panel.getByRole('button', { name: hands.pair.hold.both }).click();
+  await expect(cell('Nariman Point', 'Worli', 'held')).toBeVisible();
+  await expect(cell('Worli', 'Nariman Point', 'held')).toBeVisible();
+});
+
+test('tapping a value label or a link opens its fault menu, and a storm can be dragged onto links @touch', async ({
+  page,
+  isMobile,
+}) => {
+  await openFaultFreeRun(page);
+  const tap = (part: Locator) => (isMobile ? part.tap() : part.click());
+  await tap(sign(page, 'worli').locator('.map-board'));
+  await tap(menu(page, 'Worli').getByRole('button', { name: hands.copy.crash }));
+  await expect(sign(page, 'worli')).toHaveAccessibleName(/down/);
+  await tap(sign(page, 'worli').locator('.map-board'));
+  await tap(menu(page, 'Worli').getByRole('button', { name: hands.copy.restart }));
+  await expect(sign(page, 'worli')).not.toHaveAccessibleName(/down/);
+  const { cables } = await rendered(page);
+  const { x, y } = cables.find(({ fibre }) => fibre === 'harbour')!.points[20]!;
+  await (isMobile ? page.touchscreen.tap(x, y) : page.mouse.click(x, y));
+  await tap(menu(page, 'the harbour cable').getByRole('button', { name: /^Latency \+/ }));
+  await expect(cable(page, 'harbour')).toHaveAttribute('data-strain', 'slow');
+
+  await openFaultPanel(page, 'weather');
+  await dialog(page).getByRole('button', { name: hands.weather.take }).click();
+  const box = await page.locator('.storm-disc').boundingBox();
+  if (!box) throw new Error('no storm');
+  const from = { x: box.x + box.width / 2, y: box.y + box.height / 2 };
+  const pen = isMobile ? await finger(page) : mouse(page);
+  const line = [0, 1, 2, 3, 4].map((i) => ({
+    x: from.x + ((x - from.x) * i) / 4,
+    y: from.y + ((y - from.y) * i) / 4,
+  }));
+  await draw(pen, line, () =>
+    expect(page.locator('.storm-bar output')).toContainText(/harbour|cables/),
+  );
+  await expectToast(page, 'A storm over');
+  await expect(cable(page, 'harbour')).toHaveAttribute('data-strain', 'slow stormy');
+  await expect(page.locator('.storm-disc')).toHaveCount(0);
+  await bar(page, words.bar.undo).click();
+  await expect(cable(page, 'harbour')).toHaveAttribute('data-strain', 'slow');
+});
+
+test('drawing a closed loop around a site cuts all its links @touch', async ({
+  page,
+  isMobile,
+}) => {
+  await openFaultFreeRun(page);
+  await draw(isMobile ? await finger(page) : mouse(page), await loopAround(page, 'worli', 30));
+  await expect(cable(page, 'coast-road')).toHaveAccessibleName(/cut/);
+  await expect(cable(page, 'mahim-causeway')).toHaveAccessibleName(/cut/);
+});
+
+test('fault menus, the host grid, the storm and undo work by keyboard, and the link replays to the same hash @prove', async ({
+  page,
+}) => {
+  await openFaultFreeRun(page);
+  await sign(page, 'andheri').focus();
+  await page.keyboard.press('Enter');
+  const pauseButton = menu(page, 'Andheri').getByRole('button', { name: hands.copy.pause });
+  await expect(pauseButton).toBeVisible();
+  for (const key of ['ArrowDown', 'ArrowDown', 'Enter']) await page.keyboard.press(key);
+  await expectToast(page, hands.done.pause({ place: 'Andheri' }));
+  await expect(sign(page, 'andheri')).toBeFocused();
+  await cable(page, 'airoli').focus();
+  await page.keyboard.press('Enter');
+  await expect(menu(page, 'the Airoli cable')).toBeVisible();
+  for (const key of ['ArrowDown', 'Enter']) await page.keyboard.press(key);
+  await expect(cable(page, 'airoli')).toHaveAttribute('data-strain', 'lossy');
+
+  const panel = await openFaultPanel(page, 'pair');
+  await panel
+    .getByRole('button', {
+      name: hands.pair.cell({ from: 'Nariman Point', to: 'Worli', shown: 'hears' }),
+    })
+    .focus();
+  for (const key of ['ArrowRight', 'ArrowDown', 'Enter']) await page.keyboard.press(key);
+  await expectToast(page, 'Messages from Worli to BKC are blocked now.');
+  await panel.getByRole('button', { name: hands.parts.weather, exact: true }).focus();
+  await page.keyboard.press('Enter');
+  await panel.getByRole('button', { name: hands.weather.take }).focus();
+  await page.keyboard.press('Enter');
+  const disc = page.locator('.storm-disc');
+  await expect(disc).toBeFocused();
+  // Move the storm out to sea, where it covers no link, then back.
+  for (let i = 0; i < 30; i++) await page.keyboard.press('ArrowLeft');
+  for (let i = 0; i < 30; i++) await page.keyboard.press('ArrowDown');
+  await expect(disc).toHaveAccessibleName(/No cable lies under it/);
+  await page.keyboard.press('Enter');
+  await expect(disc).toBeFocused();
+  // The distance depends on the size of the value labels, and so on the font.
+  while (/No cable/.test((await disc.getAttribute('aria-label')) ?? '')) {
+    await page.keyboard.press('ArrowRight');
+    await page.keyboard.press('ArrowUp');
+  }
+  await expect(disc).toHaveAccessibleName(/Over/);
+  await page.keyboard.press('Enter');
+  await expectToast(page, 'A storm over');
+  await expect(disc).toHaveCount(0);
+  await page.keyboard.press('u');
+  await expectToast(page, 'the storm over');
+  await page.keyboard.press('Shift+U');
+  await expect(page.locator('.map-storm-wave').first()).toBeVisible();
+
+  const { fragment, link } = await readShareLink(page);
+  expect(link.run.interventions.map(({ kind }) => kind)).toEqual([
+    'pause',
+    'set',
+    'block',
+    'storm',
+  ]);
+  const again = createSimulation(link.run);
+  again.runUntil(link.playhead);
+  expect(again.prefixHash()).toBe(link.prefixHash);
+  await page.goto('about:blank');
+  await page.goto(`./#${fragment}`);
+  await expect(sign(page, 'andheri')).toHaveAccessibleName(/paused/);
+  await expectHash(page, again.traceHash());
+  await expect(cable(page, 'airoli')).toHaveAttribute('data-strain', /lossy/);
+});
+
+test('every tab of the fault panel passes axe and fits its width, in light and dark @touch @prove', async ({
+  page,
+}) => {
+  await openFaultFreeRun(page);
+  await openFaultPanel(page, 'copy');
+  await injectAxe(page);
+  for (const part of Object.values(hands.parts)) {
+    await dialog(page).getByRole('button', { name: part, exact: true }).click();
+    expect(await axeViolations(page)).toEqual([]);
+    const wide = await dialog(page).evaluate((panel) => panel.scrollWidth > panel.clientWidth);
+    expect(wide).toBe(false);
+  }
+});
+
+test('shows a notice if the fault menu fails to load, and retries on the next tap', async ({
+  page,
+}) => {
+  await openFaultFreeRun(page);
+  const kit = /assets\/kit-.*\.js$/;
+  await page.route(kit, (route) => route.abort());
+  await sign(page, 'worli').click();
+  await expectToast(page, words.notices.notFetched);
+  await page.unroute(kit);
+  await page.keyboard.press('Escape');
+  await sign(page, 'worli').click();
+  await expect(menu(page, 'Worli').getByRole('button', { name: hands.copy.pause })).toBeVisible();
+});

@@ -1,0 +1,133 @@
+/** Tests injected bugs in the page, the laboratory, and the browser's Back button on a phone. */
+import type { Locator, Page } from '@playwright/test';
+import { readFile } from 'node:fs/promises';
+import { en as words } from '../../src/i18n/en.ts';
+import { en as lab } from '../../src/i18n/laboratory/en.ts';
+import { en as says } from '../../src/i18n/bugs/en.ts';
+import { rows } from '../../src/ui/panels/bugs/rows.ts';
+import { en as share } from '../../src/i18n/share/en.ts';
+import { waitForFreePlay, openRun, runOf, readShareLink } from './run-by-link.ts';
+import { axeViolations, injectAxe } from './steps/axe.ts';
+import { consistency } from './steps/dashboard.ts';
+import * as on from './steps/page.ts';
+import { expect, test } from './steps/test.ts';
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+const dialog = (page: Page): Locator => page.getByRole('dialog');
+const frame = (page: Page): Locator => page.getByRole('complementary', { name: says.frame });
+const more = (page: Page): Locator => on.button({ page }, words.bar.more);
+
+async function openFromMore(page: Page, name: string): Promise<void> {
+  await on.openMenu({ page });
+  await on.rowOf({ page }, name).click();
+  await expect(dialog(page)).toHaveAccessibleName(name);
+}
+
+test('an injected bug shows a banner, appears in links and images, breaks a random run, and can be removed @prove', async ({
+  page,
+}) => {
+  await openRun(page, runOf('cp'), 4_000_000);
+  await injectAxe(page);
+  await openFromMore(page, rows.mistakes.label.en.title);
+  await expect(frame(page)).toHaveCount(0);
+  const { name } = says.list['read-without-read-index'];
+  await page.getByRole('radio', { name: new RegExp(`^${name}`) }).check();
+  await expect(frame(page)).toContainText(says.on({ bugs: [name] }));
+  expect(await axeViolations(page)).toEqual([]);
+
+  await test.step('the shared link and the exported SVG name the bug', async () => {
+    await page.keyboard.press('Escape');
+    const { link } = await readShareLink(page);
+    const path = 'services.main.raft.bug';
+    expect(link.run.settings).toEqual([{ path, value: 'read-without-read-index' }]);
+    await on.button({ page }, words.bar.share).click();
+    await dialog(page).getByText(share.keep.title).click();
+    const download = page.waitForEvent('download');
+    await on.button({ page }, share.keep.svg).click();
+    const picture = await readFile(await (await download).path(), 'utf8');
+    expect(picture).toContain(says.on({ bugs: [name] }));
+    expect(picture).toContain('stroke="url(#broken)"');
+    await page.keyboard.press('Escape');
+  });
+
+  await test.step('the bug search finds a failing run and plays it up to the violation', async () => {
+    await openFromMore(page, rows.mistakes.label.en.title);
+    await on.button({ page }, says.hunt.show).click();
+    const broken = says.hunt.now({ what: says.promises.linearizable });
+    await expect(page.locator('.toast')).toContainText(broken, { timeout: 90_000 });
+    await expect(on.button({ page }, words.bar.play)).toBeVisible();
+    await expect(consistency({ page })).toHaveAttribute('data-grade', 'bad');
+    await expect(frame(page)).toContainText(name);
+  });
+
+  await test.step('with the bug removed, the same run has no violation up to the same playhead', async () => {
+    const { link: before } = await readShareLink(page);
+    await on.button({ page }, says.putRight).click();
+    await expect(frame(page)).toHaveCount(0);
+    await expect(consistency({ page })).toHaveAttribute('data-grade', 'good');
+    const { link } = await readShareLink(page);
+    expect(link.run).toEqual({ ...before.run, settings: [] });
+    expect(link.playhead).toBe(before.playhead);
+  });
+});
+
+test('the laboratory opens by URL and computes its figures from runs in the browser @prove', async ({
+  page,
+}) => {
+  await page.goto('./?lab');
+  await expect(dialog(page)).toHaveAccessibleName(lab.title);
+  await injectAxe(page);
+  await dialog(page).getByText(lab.experiments['levels']!.title).click();
+  await expect(dialog(page)).toContainText(lab.runs({ n: 20, of: 20 }));
+  await expect(dialog(page)).toContainText(lab.fit({ n: 8, of: 8, open: 0 }));
+  await expect(page.getByRole('row', { name: /^EACH_QUORUM/ })).toContainText(lab.refused);
+  expect(await axeViolations(page)).toEqual([]);
+
+  await dialog(page).getByText(lab.own.title).click();
+  const atOnce = page.getByRole('row', { name: new RegExp(`^${lab.subjects.freshAtOnce}`) });
+  await expect(atOnce).toContainText(/[3-5]\d\.\d\u00a0%/);
+  await page.getByLabel(lab.own.read).selectOption('2');
+  await page.getByLabel(lab.own.write).selectOption('2');
+  await expect(atOnce).toContainText('100.0\u00a0%');
+  await on.button({ page }, words.buttons.close).click();
+  // Closing the laboratory leads to free play, not to the opening.
+  await expect(page.locator('main.stage')).toHaveAttribute('data-beat', 'free');
+});
+
+test('Back closes the open panel without pausing the run, and the chosen speed survives a reload @touch-only', async ({
+  page,
+}) => {
+  await openRun(page, runOf('ap'), 4_000_000);
+  await test.step('playback continues after closing a panel with Back or its close button', async () => {
+    const play = on.button({ page }, words.bar.play);
+    const pause = on.button({ page }, words.bar.pause);
+    await play.tap();
+    const began = page.url();
+    for (const close of [
+      () => page.goBack(),
+      () => on.button({ page }, words.buttons.close).tap(),
+    ]) {
+      await more(page).tap();
+      await expect(dialog(page)).toHaveCount(1);
+      // The URL tracks the playhead, so it has changed.
+      await expect(page).not.toHaveURL(began);
+      await close();
+      await expect(dialog(page)).toHaveCount(0);
+      await expect(page).not.toHaveURL(began);
+      await expect(pause).toBeVisible();
+    }
+    await pause.tap();
+  });
+  const { link: before } = await readShareLink(page);
+  await page.locator('.bar .speed').tap();
+  await dialog(page).getByRole('radio', { name: '10x' }).check();
+  await on.button({ page }, words.buttons.close).tap();
+  await expect(dialog(page)).toHaveCount(0);
+  const { link } = await readShareLink(page);
+  expect(link).toEqual(before);
+  await page.reload();
+  await waitForFreePlay(page);
+  await expect(page.locator('.bar .speed')).toContainText('10x');
+  expect((await readShareLink(page)).link).toEqual(before);
+});

@@ -1,0 +1,57 @@
+/** Checks that text stays within partition labels and payment tickets in every language. */
+import type { Locator, Page } from '@playwright/test';
+import { rupees } from '../../src/i18n/format.ts';
+import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
+import * as on from './steps/page.ts';
+import { expect, test } from './steps/test.ts';
+
+/** Lists the `within` texts that overflow the right edge of their `ground` element, with the overflow in px. */
+const crossing = (places: Locator, ground: string, within: string): Promise<string[]> =>
+  places.evaluateAll(
+    (found, [on, texts]) =>
+      found.flatMap((place) => {
+        const edge = (place.querySelector(on!) ?? place).getBoundingClientRect().right;
+        return [...place.querySelectorAll(texts!)].flatMap((text) => {
+          const range = document.createRange();
+          range.selectNodeContents(text);
+          const over = Math.round(range.getBoundingClientRect().right - edge);
+          return over > 0 ? [`${text.textContent} +${over}`] : [];
+        });
+      }),
+    [ground, within],
+  );
+
+const onPlates = (page: Page): Promise<string[]> =>
+  crossing(page.locator('.map-chip'), '.map-plate', 'text');
+
+for (const [width, height] of [
+  [1280, 720],
+  [360, 640],
+] as const) {
+  test.describe(`label overflow at ${width}x${height}`, () => {
+    test.use({ viewport: { width, height }, contextOptions: { reducedMotion: 'reduce' } });
+
+    for (const { id } of LANGUAGE_CHOICES) {
+      test(`a partition side’s status fits its label, ${id} @prove`, async ({ page }) => {
+        const visit = await on.visit(page, id);
+        await on.skip(visit);
+        await page.keyboard.press('1');
+        await expect(on.chip(visit, 'south')).toBeVisible();
+        expect(await onPlates(page)).toEqual([]);
+        await page.keyboard.press('m');
+        const { statements, statementsBrief: briefs } = visit.words.map;
+        const alone = `${statements['answers-alone']}|${briefs['answers-alone']}`;
+        await expect(on.chip(visit, 'south')).toContainText(new RegExp(alone));
+        expect(await onPlates(page)).toEqual([]);
+      });
+
+      test(`the text of an in-flight payment fits its ticket, ${id} @prove`, async ({ page }) => {
+        const visit = await on.visit(page, id);
+        const ticket = page.locator('.ticket');
+        await on.button(visit, visit.words.buttons.next).first().click();
+        await expect(ticket.filter({ hasText: rupees(100) })).toBeVisible();
+        expect(await crossing(ticket, '.ticket', 'b, .ticket-tail')).toEqual([]);
+      });
+    }
+  });
+}

@@ -1,0 +1,148 @@
+/** Tests the measures panel: mouse and keyboard use, charts and their tables, light and dark themes. */
+import type { Locator, Page } from '@playwright/test';
+import { en as live } from '../../src/i18n/dashboard/en.ts';
+import { en as words } from '../../src/i18n/en.ts';
+import { en as meters } from '../../src/i18n/meters/en.ts';
+import type { Intervention, Run } from '../../src/engine/index.ts';
+import { rows } from '../../src/ui/panels/consistency/rows.ts';
+import { openRun, pay, runOf } from './run-by-link.ts';
+import { axeViolations, injectAxe } from './steps/axe.ts';
+import { consistency } from './steps/dashboard.ts';
+import { button, openMenu, rowOf } from './steps/page.ts';
+import { expect, test } from './steps/test.ts';
+
+const SETTLED = 6_000_000;
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+/** Opens a run and waits for its results, because loading a run closes any open panel. */
+async function atMoment(page: Page, run: Run): Promise<void> {
+  await openRun(page, run, SETTLED);
+  await expect(page.locator('main.stage')).not.toHaveAttribute('data-blank');
+  await expect(consistency({ page })).not.toHaveText(live.consistency.noAnswers);
+}
+
+const dialog = (page: Page): Locator => page.getByRole('dialog');
+
+async function openNumbers(page: Page, mode: 'ap' | 'cp'): Promise<void> {
+  await atMoment(page, runOf(mode));
+  await openMenu({ page });
+  await rowOf({ page }, meters.title).click();
+  await expect(dialog(page)).toHaveAccessibleName(meters.title);
+}
+
+test('clicking an availability count lists its operations, and Back returns to the measures @touch @prove', async ({
+  page,
+}) => {
+  await openNumbers(page, 'cp');
+  await dialog(page)
+    .getByRole('button', { name: meters.holds({ answered: 2, of: 2 }) })
+    .click();
+  await expect(dialog(page).locator('tbody tr')).toHaveCount(2);
+  await dialog(page).getByRole('button', { name: words.buttons.back }).click();
+  await expect(dialog(page)).toHaveAccessibleName(meters.title);
+  await dialog(page)
+    .getByRole('button', { name: meters.holds({ answered: 2, of: 3 }) })
+    .first()
+    .click();
+  await expect(dialog(page).locator('tbody tr')).toHaveCount(3);
+  await dialog(page).getByRole('button', { name: words.buttons.close }).click();
+  await expect(dialog(page)).toHaveCount(0);
+});
+
+test('the measures panel, a chart and its table work by keyboard, and focus returns to More @prove', async ({
+  page,
+}) => {
+  await atMoment(page, runOf('ap'));
+  const more = button({ page }, words.bar.more);
+  await more.focus();
+  await page.keyboard.press('Enter');
+  await rowOf({ page }, meters.title).focus();
+  await page.keyboard.press('Enter');
+  await expect(dialog(page)).toHaveAccessibleName(meters.title);
+  const moment = dialog(page).getByRole('slider', { name: meters.charts.messages });
+  await moment.focus();
+  await page.keyboard.press('Home');
+  await page.keyboard.press('ArrowRight');
+  await page.keyboard.press('ArrowRight');
+  await expect(moment).toHaveAttribute('aria-valuetext', /^2–3 s, .*, partition$/);
+  const chart = dialog(page).getByRole('figure', { name: meters.charts.messages });
+  const tableButton = chart.getByRole('button', { name: meters.charts.table });
+  await tableButton.focus();
+  await page.keyboard.press('Enter');
+  const rows = chart.getByRole('table').getByRole('row');
+  // A header row, plus one row per second.
+  await expect(rows).toHaveCount(7);
+  await expect(rows.nth(3)).toContainText(meters.charts.bands.cut);
+  await page.keyboard.press('Escape');
+  await expect(dialog(page)).toHaveCount(0);
+  await expect(more).toBeFocused();
+});
+
+test('clicking a chart selects that second, and playback continues while the panel is open @touch @prove', async ({
+  page,
+}) => {
+  await openNumbers(page, 'ap');
+  const moment = dialog(page).getByRole('slider', { name: meters.charts.messages });
+  const box = (await moment.boundingBox())!;
+  await moment.click({ position: { x: box.width * 0.4, y: box.height / 2 } });
+  await expect(moment).toHaveAttribute('aria-valuetext', /^2–3 s, /);
+  await expect(dialog(page)).toContainText(meters.charts.newest);
+  await page.locator('footer.bar').getByRole('button', { name: words.bar.play }).click();
+  await dialog(page).getByRole('button', { name: meters.charts.newest }).first().click();
+  // The chart now follows the latest second, which depends on timing.
+  await expect(moment).toHaveAttribute('aria-valuetext', /^([6-9]|\d\d)–/);
+});
+
+/** Asha pays, then moves to a replica that never received her payment, and reads from it. */
+const ROAMING: Intervention[] = [
+  ...['nariman-point', 'worli', 'andheri', 'vashi'].map((host, i): Intervention => {
+    return { kind: 'block', at: 1_600_001 + i, pairs: [[host, 'bkc']] };
+  }),
+  pay(2_600_001, 'asha', 100),
+  { kind: 'move', at: 4_000_001, client: 'asha', host: 'bkc' },
+  { kind: 'invoke', at: 4_500_001, client: 'asha', act: { kind: 'check', key: 'wallet' } },
+];
+
+test('a phone with a violated session guarantee shows a marker that leads to the evidence @touch', async ({
+  page,
+}) => {
+  await atMoment(page, runOf('ap', { interventions: ROAMING }));
+  const mark = page.getByRole('button', { name: words.phone.broken });
+  await expect(mark).toHaveCount(1);
+  await injectAxe(page);
+  expect(await axeViolations(page)).toEqual([]);
+  await mark.click();
+  const guarantees = dialog(page).getByRole('region', { name: meters.sessionsTerm });
+  await expect(guarantees).toBeInViewport();
+  await guarantees
+    .getByRole('table', { name: words.people.asha })
+    .getByRole('row', { name: meters.guarantees['read-your-writes'].says })
+    .getByRole('button', { name: meters.show({ n: 2 }) })
+    .click();
+  await expect(dialog(page).locator('tbody tr')).toHaveCount(2);
+  await dialog(page).getByRole('button', { name: words.buttons.back }).click();
+  await expect(dialog(page)).toHaveAccessibleName(rows.ladder.label.en.title);
+});
+
+for (const mode of ['ap', 'cp'] as const) {
+  test(`the measures panel under ${mode} passes axe as charts and as tables, in light and dark @touch @prove`, async ({
+    page,
+  }) => {
+    await openNumbers(page, mode);
+    await injectAxe(page);
+    expect(await axeViolations(page)).toEqual([]);
+    const tableButtons = dialog(page).getByRole('button', { name: meters.charts.table });
+    // A clicked button turns into "show chart" and stops matching, so always click the first.
+    for (let left = await tableButtons.count(); left > 0; left--) {
+      await tableButtons.first().click();
+      await expect(tableButtons).toHaveCount(left - 1);
+    }
+    expect(await axeViolations(page)).toEqual([]);
+    const overflow = await dialog(page).evaluate(
+      (panel) =>
+        document.documentElement.scrollWidth > innerWidth || panel.scrollWidth > panel.clientWidth,
+    );
+    expect(overflow).toBe(false);
+  });
+}

@@ -1,0 +1,229 @@
+/** Tests presenter view: the page waits for the presenter, and a clicker (PageUp/PageDown) drives it. */
+import type { Locator, Page } from '@playwright/test';
+import { stopsOf } from '../../src/store/lesson/talks.ts';
+import { loadLearn } from '../../src/i18n/load-learn.ts';
+import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
+import type { Language } from '../../src/i18n/load.ts';
+import { fragmentOf, runOf } from './run-by-link.ts';
+import { fastForwardTo } from './steps/fast-forward.ts';
+import { CATALOGUES } from './steps/languages.ts';
+import * as on from './steps/page.ts';
+import { expect, test } from './steps/test.ts';
+
+const words = CATALOGUES.en;
+const presenterView = (page: Page): Locator => page.locator('html[data-room]');
+
+async function boxOf(part: Locator) {
+  const box = await part.boundingBox();
+  if (!box) throw new Error('it is not shown');
+  return { left: box.x, right: box.x + box.width };
+}
+
+test('the opening’s repair step and end card never advance without a key press @prove', async ({
+  page,
+}) => {
+  await page.clock.install();
+  await on.visit(page);
+  const stage = page.locator('main.stage');
+  await fastForwardTo(page, 'repair');
+  await page.clock.runFor(10_000);
+  await expect(stage).toHaveAttribute('data-beat', 'repair');
+  await on.button({ page }, words.buttons.repairCables).click();
+  await expect(on.button({ page }, words.buttons.next)).toBeVisible();
+  await page.clock.runFor(10_000);
+  await expect(stage).toHaveAttribute('data-beat', 'settled');
+  await on.button({ page }, words.buttons.next).click();
+  await expect(on.panel({ page })).toContainText(words.opening.end);
+});
+
+test('presenter view restarts the opening, and a clicker steps forward and back through it @prove', async ({
+  page,
+}) => {
+  await page.emulateMedia({ colorScheme: 'dark' });
+  await on.visit(page);
+  await fastForwardTo(page, 'end');
+  await page.getByRole('button', { name: words.doors.room, exact: true }).click();
+  await expect(page.locator('html[data-room]')).toHaveAttribute('data-theme', 'light');
+  // Entering presenter view restarts the opening; its end card is an ordinary step.
+  const stage = page.locator('main.stage');
+  await expect(page.getByRole('button', { name: words.buttons.next, exact: true })).toBeVisible();
+  await expect(stage).toHaveAttribute('data-beat', 'hello');
+  await page.keyboard.press('PageDown');
+  await expect(stage).toHaveAttribute('data-beat', 'agree');
+  await fastForwardTo(page, 'end');
+  await page.keyboard.press('PageUp');
+  await expect(stage).toHaveAttribute('data-beat', 'settled');
+  await fastForwardTo(page, 'end');
+  // An extra PageDown on the end card does nothing.
+  await page.keyboard.press('PageDown');
+  await page.keyboard.press('PageUp');
+  await expect(stage).toHaveAttribute('data-beat', 'settled');
+  await fastForwardTo(page, 'end');
+  await page.getByRole('button', { name: words.doors.free, exact: true }).click();
+  await expect(stage).toHaveAttribute('data-beat', 'free');
+  // The opening's payment results are cleared in free play.
+  await expect(page.locator('.phone-row .mark-paid')).toHaveCount(0);
+});
+
+test('in free play a clicker steps forward and back through events, and B blanks the screen @prove', async ({
+  page,
+}) => {
+  await on.skip(await on.visit(page));
+  await on.button({ page }, words.bar.more).click();
+  await page.getByRole('button', { name: new RegExp(`^${words.doors.room}`) }).click();
+  await expect(page.locator('html[data-room]')).toHaveCount(1);
+  // If no event is coming, the caption announces what the next press will do.
+  await page.keyboard.press('PageDown');
+  await expect(on.caption({ page })).toHaveText('Next: Asha pays ₹100.');
+  const play = page.getByRole('button', { name: words.bar.play, exact: true });
+  await page.keyboard.press('w');
+  await expect(page.locator('.phone-row .mark-paid')).toBeVisible();
+  // Step back to Ravi's request and forward to its reply; the caption describes each.
+  const caption = on.caption({ page });
+  await page.keyboard.press('PageUp');
+  await expect(caption).toHaveText(/^Ravi is told/);
+  await page.keyboard.press('PageUp');
+  await expect(caption).toHaveText(/^Ravi asks/);
+  await page.keyboard.press('PageDown');
+  await expect(caption).toHaveText(/^Ravi is told/);
+  await expect(play).toBeVisible();
+  await page.keyboard.press('b');
+  await expect(page.locator('html[data-blanked]')).toHaveCount(1);
+  // Any key unblanks the screen and has no other effect.
+  await page.keyboard.press('PageDown');
+  await expect(page.locator('html[data-blanked]')).toHaveCount(0);
+  await expect(play).toBeVisible();
+  await page.keyboard.press('1');
+  await expect(on.chip({ page }, 'south')).toBeVisible();
+  // Stepping back to the cut shows a short caption, and the back-to-now banner covers no side's label.
+  const time = page.locator('.time-line');
+  const cutAt = (await time.getAttribute('aria-valuenow'))!;
+  await play.click();
+  await expect(time).not.toHaveAttribute('aria-valuenow', cutAt);
+  await page.keyboard.press('PageUp');
+  await expect(caption).toHaveText('Cut: South Mumbai.');
+  const south = await boxOf(on.chip({ page }, 'south'));
+  expect((await boxOf(page.locator('.time-past'))).left).toBeGreaterThan(south.right);
+  await page.keyboard.press('r');
+  await expect(on.chip({ page }, 'south')).toHaveCount(0);
+  // An accidental repair can be undone from the toast.
+  await page.locator('.toast').getByRole('button', { name: words.bar.undo }).click();
+  await expect(on.chip({ page }, 'south')).toBeVisible();
+  await page.getByRole('button', { name: 'Leave room view' }).click();
+  await expect(page.locator('html[data-room]')).toHaveCount(0);
+});
+
+test('a clicker alone drives the 20-minute talk from the definitions to the summary card @prove', async ({
+  page,
+}) => {
+  test.setTimeout(480_000);
+  const { hall, card, bet, lesson: text } = await loadLearn('en');
+  const stops = stopsOf(20);
+  const intro = page.getByRole('dialog', { name: hall.intro });
+  const end = page.getByRole('dialog', { name: card.title });
+  const isAt = (n: number) =>
+    expect(page.locator('.lesson-where')).toContainText(`· ${text.where({ n, of: stops.length })}`);
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.goto('/?learn');
+  await page.getByRole('button', { name: hall.title }).click();
+  await page.getByRole('button', { name: hall.start }).click();
+  for (const key of ['PageUp', null]) {
+    for (const line of [...Object.values(card.letters).flat(), hall.begin])
+      await expect(intro.getByText(line).first()).toBeInViewport({ ratio: 1 });
+    await page.keyboard.press('PageDown');
+    await expect(intro).toBeHidden();
+    await isAt(1);
+    if (key) await page.keyboard.press(key);
+  }
+  for (const [index, { lesson, step }] of stops.entries()) {
+    await isAt(index + 1);
+    const { gate, bet: asked } = lesson.steps[step]!;
+    if (asked) await expect(page.locator('.lesson-options')).toBeInViewport({ ratio: 1 });
+    if (asked || gate) await page.keyboard.press('PageDown');
+    if (asked) await expect(page.getByText(bet.runSays)).toBeInViewport({ timeout: 60_000 });
+    await expect(page.locator('.lesson-on')).not.toHaveText(text.skip, { timeout: 60_000 });
+    // After a gated step, the lesson may advance to the outcome by itself.
+    const where = await page.locator('.lesson-where').innerText();
+    if (where.includes(`· ${index + 1} `)) await page.keyboard.press('PageDown');
+  }
+  await expect(end).toContainText(card.choice);
+  await expect(async () => {
+    await page.keyboard.press('PageDown');
+    await expect(end.getByText('PACELC')).toBeInViewport({ timeout: 500 });
+  }).toPass();
+  await expect(presenterView(page)).toHaveCount(1);
+});
+
+const BEGINNINGS: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
+  'a fresh page': (page) => on.visit(page),
+  'free play': async (page) => on.skip(await on.visit(page)),
+  'side by side': async (page) => {
+    await on.skip(await on.visit(page));
+    await page.getByRole('button', { name: /^Side by side/ }).click();
+    await expect(page.locator('.lane .map-stage')).toHaveCount(3);
+  },
+  'a shared link': (page) => page.goto(`./#${fragmentOf(runOf('ap'), 3_600_000)}`),
+};
+
+for (const [name, begin] of Object.entries(BEGINNINGS)) {
+  test(`from ${name}, PageDown alone reaches the end of the opening @prove`, async ({ page }) => {
+    test.setTimeout(240_000);
+    await begin(page);
+    const stage = page.locator('main.stage');
+    await expect(async () => {
+      await page.keyboard.press('PageDown');
+      await expect(stage).toHaveAttribute('data-beat', 'end', { timeout: 700 });
+    }).toPass({ timeout: 200_000, intervals: [0] });
+    await expect(presenterView(page)).toHaveCount(1);
+    await expect(on.panel({ page })).toContainText(words.opening.end);
+  });
+}
+
+test('Back exits presenter view without leaving the page @prove', async ({ page }) => {
+  await on.skip(await on.visit(page));
+  const before = page.url();
+  await page.keyboard.press('PageDown');
+  await expect(presenterView(page)).toHaveCount(1);
+  await page.goBack();
+  await expect(presenterView(page)).toHaveCount(0);
+  expect(new URL(page.url()).pathname).toBe(new URL(before).pathname);
+  await expect(page.locator('main.stage')).toHaveAttribute('data-beat', 'free');
+});
+
+for (const viewport of [
+  { width: 360, height: 640 },
+  { width: 390, height: 844 },
+  { width: 640, height: 360 },
+]) {
+  test.describe(`presenter view on a phone of ${viewport.width} x ${viewport.height}`, () => {
+    test.use({ viewport });
+
+    test('the navigation and exit buttons fit on screen in every language @touch-only @prove', async ({
+      page,
+    }) => {
+      await on.skip(await on.visit(page));
+      let language: Language = 'en';
+      for (const { id, name } of LANGUAGE_CHOICES) {
+        await on.openMenu({ page }, language);
+        await on.button({ page }, name).click();
+        await expect(page.locator('html')).toHaveAttribute('lang', id);
+        await page.keyboard.press('Escape');
+        language = id;
+        const visit = { page, words: CATALOGUES[id], language };
+        await page.keyboard.press('PageDown');
+        await expect(on.button(visit, visit.words.buttons.next)).toBeVisible();
+        const bar = page.locator('footer').getByRole('button').filter({ visible: true });
+        for (const button of await bar.all()) {
+          await expect(button).toBeInViewport({ ratio: 1 });
+          const { left, right } = await boxOf(button);
+          expect(right - left, await button.innerText()).toBeGreaterThanOrEqual(44);
+        }
+        const inside = await page.evaluate(() => document.documentElement.scrollWidth);
+        expect(inside).toBe(viewport.width);
+        await on.button(visit, visit.words.buttons.next).tap();
+        await page.locator('.room-leave').tap();
+        await expect(presenterView(page)).toHaveCount(0);
+      }
+    });
+  });
+}

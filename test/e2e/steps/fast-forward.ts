@@ -1,0 +1,28 @@
+/** Helpers that fast-forward through the opening without checking its steps. */
+import { expect } from '@playwright/test';
+import type { Page } from '@playwright/test';
+import { OPENING_STEPS } from '../../../src/store/opening/opening-steps.ts';
+
+export const BEATS: readonly string[] = [...new Set(OPENING_STEPS.map(({ beat }) => beat))];
+
+/**
+ * Presses Enter until the opening reaches the step `beat`. The check and the press happen in one browser task, so
+ * a press meant for one step never lands in the next.
+ */
+export async function fastForwardTo(page: Page, beat: string): Promise<void> {
+  await expect(async () => {
+    const now = await page.evaluate(
+      ([beats, wanted]) => {
+        const shown = document.querySelector('main.stage')?.getAttribute('data-beat') ?? '';
+        if (beats.indexOf(shown) < beats.indexOf(wanted)) {
+          document.body.dispatchEvent(
+            new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }),
+          );
+        }
+        return shown;
+      },
+      [BEATS, beat] as const,
+    );
+    expect(now).toBe(beat);
+  }).toPass({ intervals: [30], timeout: 60_000 });
+}

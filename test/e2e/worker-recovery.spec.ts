@@ -1,0 +1,111 @@
+/**
+ * Kills the page's workers at random times and checks that playhead, hash and branches are restored. Recovery time
+ * depends on the machine, so it is reported but not asserted.
+ */
+import type { Page } from '@playwright/test';
+import type { LinkBranch } from '../../src/share/others.ts';
+import { en } from '../../src/i18n/en.ts';
+import { waitForFreePlay, fragmentOf, replayed, runOf, readShareLink } from './run-by-link.ts';
+import { expect, test } from './steps/test.ts';
+
+const KILLS = process.env['PROVE'] ? 20 : 3;
+
+/** A worker, with the time at which it last sent a settled frame of the displayed run. */
+type Watched = Worker & { shownMs?: number };
+
+/** Wraps `Worker` to record every instance, so that a test can terminate one without notifying the page. */
+async function trackWorkers(page: Page): Promise<void> {
+  await page.addInitScript(() => {
+    // Disable the mode prefetcher: its frames would be mistaken for those of the displayed run.
+    Object.defineProperty(navigator, 'connection', { value: { saveData: true } });
+    const born: Watched[] = [];
+    const Real = window.Worker;
+    window.Worker = class extends Real {
+      shownMs?: number;
+      constructor(url: string | URL, options?: WorkerOptions) {
+        super(url, options);
+        born.push(this);
+        this.addEventListener('message', ({ data }) => {
+          // Ignore the standby worker, whose run has no positive id.
+          if (data.type === 'frame' && data.runId > 0 && data.settled)
+            this.shownMs = performance.now();
+        });
+      }
+    };
+    Object.assign(window, { born });
+  });
+}
+
+/**
+ * Terminates the displayed run's worker after `frames` animation frames. Resolves to the milliseconds until
+ * another worker sends a settled frame.
+ */
+function kill(page: Page, frames: number): Promise<number> {
+  return page.evaluate(async (wait) => {
+    const { born } = window as unknown as { readonly born: Watched[] };
+    for (let i = 0; i < wait; i++) await new Promise(requestAnimationFrame);
+    const killedMs = performance.now();
+    const shown = (worker: Watched): number => worker.shownMs ?? 0;
+    const [last] = born.toSorted((a, b) => shown(b) - shown(a));
+    last?.terminate();
+    for (;;) {
+      const next = born.find((worker) => worker !== last && shown(worker) > killedMs);
+      if (next) return shown(next) - killedMs;
+      await new Promise(requestAnimationFrame);
+    }
+  }, frames);
+}
+
+const RUN = runOf('ap');
+const LEFT: LinkBranch = {
+  name: 'never cut',
+  run: { ...RUN, interventions: RUN.interventions.slice(0, 1) },
+  leftAt: 1_900_000,
+  shownUntil: 4_000_000,
+};
+
+test('restores playhead, hash and branches after the worker is killed at random times @prove', async ({
+  page,
+}, info) => {
+  await trackWorkers(page);
+  await page.goto(`./#${fragmentOf(RUN, 2_600_000, { branches: [LEFT] })}`);
+  await waitForFreePlay(page);
+  const took: number[] = [];
+  for (let i = 0, state = 6; i < KILLS; i++) {
+    // Fixed-seed generator, so the kill times are repeatable.
+    state = (state * 48_271) % 0x7fffffff;
+    const frames = state % 60;
+    // Every second kill happens during playback.
+    const playing = i % 2 === 1;
+    await page.getByRole('button', { name: en.bar.play, exact: true }).click();
+    if (!playing) await page.getByRole('button', { name: en.bar.pause }).click();
+    const before = playing ? null : await readShareLink(page);
+    took.push(await kill(page, frames));
+    if (playing) await page.getByRole('button', { name: en.bar.pause }).click();
+    const { link } = await readShareLink(page);
+    if (before) expect(link).toEqual(before.link);
+    expect(link.run).toEqual(RUN);
+    expect(link.branches).toEqual([LEFT]);
+    expect(link.prefixHash).toBe(replayed(RUN, link.playhead).prefixHash());
+  }
+  const description = `${took.map(Math.round).join(', ')} ms`;
+  info.annotations.push({ type: 'back after', description });
+});
+
+test('restores the playhead when the worker is killed soon after opening a run of 200,000 events @prove', async ({
+  page,
+}, info) => {
+  await trackWorkers(page);
+  const crowded = runOf('cp', { settings: [{ path: 'crowd.size', value: 200 }] });
+  const took: number[] = [];
+  for (const frames of [0, 60, 300]) {
+    await page.goto('about:blank');
+    await page.goto(`./#${fragmentOf(crowded, 30_500_000)}`);
+    await waitForFreePlay(page);
+    const before = await readShareLink(page);
+    took.push(await kill(page, frames));
+    expect((await readShareLink(page)).link).toEqual(before.link);
+  }
+  const description = `${took.map(Math.round).join(', ')} ms`;
+  info.annotations.push({ type: 'back after', description });
+});

@@ -1,0 +1,69 @@
+/** What the online checker retains about retired versions and versions from before a mode switch. */
+import { expect, test } from 'vitest';
+import { RetiredVersions, LONG_AGO, NO_PROOF } from '../../src/engine/checker/retired-versions.ts';
+import { imported } from '../../src/engine/checker/imported.ts';
+import { PreSwitchVersions } from '../../src/engine/checker/pre-switch-versions.ts';
+import { RegisterChecker } from '../../src/engine/checker/register.ts';
+import { eventsOf } from '../../src/engine/history/recorder.ts';
+import { operationId } from '../../src/engine/model.ts';
+import { asciiHistory } from '../property/ascii-histories.ts';
+import { litmus } from '../property/litmus.ts';
+
+test('recently retired versions keep their evidence; older ones are only known to be retired', () => {
+  const retired = new RetiredVersions();
+  // Clients 0 and 1 stop after 100 operations; client 2 continues.
+  const versions = Array.from({ length: 1200 }, (_, at) => operationId(at < 100 ? at % 2 : 2, at));
+  const dead = { epoch: 3, failed: false, next: null, fOp: 0, proof: NO_PROOF };
+  const epochs = () => versions.map((version) => retired.find(version)?.epoch);
+  versions.slice(0, 600).forEach((version) => retired.retire({ ...dead, version }, false));
+  expect(epochs()).toEqual(versions.map((_, at) => (at < 600 ? 3 : undefined)));
+  versions.slice(600).forEach((version) => retired.retire({ ...dead, version }, false));
+  const firstWithEvidence = epochs().indexOf(3);
+  expect(firstWithEvidence).toBeGreaterThan(400);
+  expect(epochs()).toEqual(versions.map((_, at) => (at < firstWithEvidence ? LONG_AGO : 3)));
+  expect(retired.find(operationId(1, 100))).toBeUndefined();
+});
+
+test('the checker stays small over a long history and still proves a stale read', () => {
+  const used = Array.from({ length: 200 }, (_, at) => `A u x ${at} ${at + 1}\nB r x ${at + 1}`);
+  const { records } = imported(litmus(`${used.join('\n')}\nC r x 150`))!;
+  const checker = new RegisterChecker();
+  const found = eventsOf(records).map((event) => {
+    expect(checker.size).toBeLessThan(20);
+    return checker.push(event);
+  });
+  const last = records.at(-1)!;
+  expect(found.findIndex((each) => each !== null)).toBe(last.finishedIndex);
+  const violation = found.at(-1)!;
+  expect(violation).toMatchObject({ kind: 'stale', blame: last.id });
+  const ids = new Set(records.map(({ id }) => id));
+  expect(violation.operations.filter((id) => !ids.has(id))).toEqual([]);
+});
+
+test('after a mode switch, a pre-switch version is readable until a newer one is observed', () => {
+  const firstBad = (drawing: string): number => {
+    const checker = new RegisterChecker(new PreSwitchVersions());
+    const { records } = imported(asciiHistory('update-register', 0, drawing))!;
+    return eventsOf(records).findIndex((event) => checker.push(event) !== null);
+  };
+  expect(firstBad('[] read → 0\n  [] write 1\n    [] read → 1')).toBe(-1);
+  expect(firstBad('[] write 1\n  [] read → 0')).toBe(3);
+  expect(
+    firstBad(`
+    [------]     read → 0
+     [--------]  update 1 → [0, 1]
+       []        read → 1
+         [----]  read → 0`),
+  ).toBe(7);
+});
+
+test('a pre-switch version is admitted once, and versions written after the switch never are', () => {
+  const inheritance = new PreSwitchVersions();
+  const appears = (...ordinals: readonly number[]) =>
+    ordinals.map((ordinal) => inheritance.appears(operationId(0, ordinal)));
+  expect(appears(1, 1, 2)).toEqual([true, false, true]);
+  inheritance.made(operationId(0, 7));
+  inheritance.made(operationId(0, 9));
+  expect(appears(6, 7, 8, 9)).toEqual([true, false, false, false]);
+  expect(inheritance.appears(operationId(1, 8))).toBe(true);
+});

@@ -1,0 +1,50 @@
+/** A circuit breaker opens after consecutive timeouts, admits one trial call, and closes on a reply. */
+import { expect, test } from 'vitest';
+import {
+  NO_BREAKERS,
+  admitThroughBreakers,
+  closeBreaker,
+  recordBreakerTimeout,
+} from '../../src/engine/protocol/raft/breakers.ts';
+import type { Breakers } from '../../src/engine/protocol/raft/breakers.ts';
+
+const SETTINGS = { after: 3, pause: 100 };
+const [EARLIER, TRIAL] = [1, 2];
+const entered = (breakers: Breakers, needs: string[], now: number, isUnderWay = true) =>
+  admitThroughBreakers(breakers, { id: TRIAL, needs }, SETTINGS, now, () => isUnderWay);
+const timeouts = (count: number, from: Breakers, now: number): Breakers =>
+  Array.from({ length: count }).reduce<Breakers>(
+    (breakers) => recordBreakerTimeout(breakers, 'bank', EARLIER, SETTINGS, now),
+    from,
+  );
+const letsIn = (breakers: Breakers, now: number): boolean =>
+  entered(breakers, ['bank', 'other'], now) !== null;
+
+test('a breaker stays closed below the timeout threshold, and a reply resets the count', () => {
+  expect(letsIn(timeouts(2, NO_BREAKERS, 0), 1)).toBe(true);
+  const again = timeouts(2, closeBreaker(timeouts(2, NO_BREAKERS, 0), 'bank'), 0);
+  expect(letsIn(again, 1)).toBe(true);
+});
+
+test('an open breaker rejects only the requests that need its service', () => {
+  const open = timeouts(3, NO_BREAKERS, 0);
+  expect(letsIn(open, 99)).toBe(false);
+  expect(entered(open, ['other'], 99)).not.toBeNull();
+});
+
+test('a half-open breaker admits one trial, reopens on its timeout and closes on its reply', () => {
+  const open = timeouts(3, NO_BREAKERS, 0);
+  const trying = entered(open, ['bank'], 100)!;
+  expect(letsIn(trying, 101)).toBe(false);
+  expect(letsIn(recordBreakerTimeout(trying, 'bank', TRIAL, SETTINGS, 150), 249)).toBe(false);
+  expect(letsIn(closeBreaker(trying, 'bank'), 101)).toBe(true);
+});
+
+test('a half-open breaker waits for its trial past the pause and ignores earlier calls’ timeouts', () => {
+  const trying = entered(timeouts(3, NO_BREAKERS, 0), ['bank'], 100)!;
+  expect(letsIn(trying, 1000)).toBe(false);
+  expect(letsIn(timeouts(1, trying, 110), 1000)).toBe(false);
+  expect(letsIn(recordBreakerTimeout(trying, 'bank', TRIAL, SETTINGS, 150), 250)).toBe(true);
+  // If the trial ended without calling the bank, another is admitted.
+  expect(entered(trying, ['bank'], 200, false)).not.toBeNull();
+});

@@ -1,0 +1,62 @@
+/** `persistMeanwhile`: writes that do not delay outputs and raise a `synced` input when durable. */
+import { expect, test } from 'vitest';
+import { at, crash, idle, lines, record, restart } from '../property/kernel-harness.ts';
+import type { ReplicaScript } from '../property/kernel-harness.ts';
+
+const DISK = { kind: 'constant', micros: 500 } as const;
+
+test('a background write does not delay sends, and the replica is notified after the sync', () => {
+  const heard: unknown[] = [];
+  const write =
+    (name: string): ReplicaScript =>
+    (_state, _input, out) => {
+      heard.push(out.persistMeanwhile(record(name)));
+      out.send(1, record(name));
+    };
+  const plan = at({ 100: write('a'), 200: write('b'), 300: write('c') });
+  const act: ReplicaScript = (state, input, out) => {
+    if (input.kind !== 'synced') return plan(state, input, out);
+    heard.push(input.record.kind);
+    return out.send(1, record(`after ${input.record.kind}`));
+  };
+  const sends = lines({ acts: [act, idle], disk: DISK }).filter((line) => line.includes('sends'));
+  expect(sends).toEqual([
+    '100 0 sends a to 1',
+    '200 0 sends b to 1',
+    '300 0 sends c to 1',
+    '600 0 sends after a to 1',
+    // One sync covers b and c, so there is one notification.
+    '1100 0 sends after c to 1',
+  ]);
+  expect(heard).toEqual([false, false, false, 'a', 'c']);
+});
+
+test('with an instant disk, a background write is durable at once and raises no notification', () => {
+  const heard: unknown[] = [];
+  const act: ReplicaScript = (state, input, out) => {
+    if (input.kind === 'synced') heard.push(input.record);
+    at({ 100: () => heard.push(out.persistMeanwhile(record('a'))) })(state, input, out);
+  };
+  lines({ acts: [act] });
+  expect(heard).toEqual([true]);
+});
+
+test('a write lost in a crash raises no notification, and a paused replica is notified on resume', () => {
+  const plan = at({
+    100: (_state, _input, out) => out.persistMeanwhile(record('lost')),
+    3000: (_state, _input, out) => out.persistMeanwhile(record('kept')),
+  });
+  const heard: unknown[] = [];
+  const act: ReplicaScript = (state, input, out) => {
+    if (input.kind === 'synced') heard.push([input.now, input.record.kind]);
+    plan(state, input, out);
+  };
+  const interventions = [
+    crash(400, 0),
+    restart(1000, 0),
+    { kind: 'pause', at: 3100, host: 0 } as const,
+    { kind: 'resume', at: 5000, host: 0 } as const,
+  ];
+  lines({ acts: [act], disk: DISK, interventions });
+  expect(heard).toEqual([[5000, 'kept']]);
+});

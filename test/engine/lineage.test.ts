@@ -1,0 +1,40 @@
+/** Version ancestry, with parent links reported in any order. */
+import { expect, test } from 'vitest';
+import { Lineage } from '../../src/engine/checker/lineage.ts';
+import { INITIAL } from '../../src/engine/model.ts';
+
+/** Lists the known "ancestor-descendant" pairs among these versions. */
+function descents(lineage: Lineage, versions: readonly number[]): string[] {
+  return versions.flatMap((a) =>
+    versions.filter((b) => a !== b && lineage.kinship(a, b) === 'ancestor').map((b) => `${a}-${b}`),
+  );
+}
+
+test('a parent link reported late connects the existing descendants', () => {
+  const lineage = new Lineage();
+  lineage.link(1, INITIAL);
+  lineage.link(3, 2);
+  lineage.link(4, 3);
+  expect(descents(lineage, [1, 2, 3, 4])).toEqual(['2-3', '2-4', '3-4']);
+  lineage.link(2, 1);
+  expect(descents(lineage, [1, 2, 3, 4])).toEqual(['1-2', '1-3', '1-4', '2-3', '2-4', '3-4']);
+});
+
+test('a parent link that would close a cycle is ignored', () => {
+  const lineage = new Lineage();
+  lineage.link(2, 1);
+  lineage.link(1, 2);
+  lineage.link(1, 1);
+  expect(descents(lineage, [1, 2])).toEqual(['1-2']);
+  lineage.link(1, 3);
+  expect(descents(lineage, [1, 2, 3])).toEqual(['1-2', '3-1', '3-2']);
+});
+
+test('only the first parent reported for a version counts', () => {
+  const lineage = new Lineage();
+  lineage.link(1, INITIAL);
+  lineage.link(2, INITIAL);
+  lineage.link(3, 1);
+  lineage.link(3, 2);
+  expect(descents(lineage, [1, 2, 3])).toEqual(['1-3']);
+});

@@ -1,0 +1,121 @@
+/**
+ * Tests the `answer` intervention, in which the user replies in a replica's place. The protocol never sees the
+ * request, but the checker sees the reply.
+ */
+import * as fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { createSimulation, resolveScenario } from '../../src/engine/index.ts';
+import type { Intervention, Mode, Run } from '../../src/engine/index.ts';
+
+const ms = (count: number): number => count * 1000;
+const PAYS: Intervention = {
+  kind: 'invoke',
+  at: ms(1100),
+  client: 'asha',
+  act: { kind: 'change', key: 'wallet', change: { kind: 'pay', amount: 100 } },
+};
+const checks = (at: number): Intervention => ({
+  kind: 'invoke',
+  at: ms(at),
+  client: 'asha',
+  act: { kind: 'check', key: 'wallet' },
+});
+const answer = (tells?: number): Intervention => ({
+  kind: 'answer',
+  at: ms(1000),
+  client: 'asha',
+  ...(tells !== undefined && { tells }),
+});
+const runOf = (interventions: Intervention[], mode: Mode = 'cp'): Run => ({
+  scenario: 'mumbai',
+  mode,
+  settings: [],
+  seed: 7,
+  interventions,
+  engineRevision: 1,
+});
+
+function outcomesOf(interventions: Intervention[]) {
+  const simulation = createSimulation(runOf(interventions));
+  simulation.runUntil(ms(3000));
+  return {
+    answers: simulation.hands.map(({ outcome, data, seen }) => data ?? seen?.data ?? outcome),
+    violations: simulation.measures().violations.map(({ kind }) => kind),
+  };
+}
+
+test('a manual rejection fails only the next request, and the payment has no effect', () => {
+  expect(outcomesOf([answer(), PAYS, checks(1500)])).toEqual({
+    answers: ['failed', 600],
+    violations: [],
+  });
+});
+
+test('a manual value applies to the next read, and is no violation if it is the current value', () => {
+  expect(outcomesOf([answer(500), PAYS, checks(1500)])).toEqual({
+    answers: [500, 500],
+    violations: [],
+  });
+});
+
+test('a manual reply with an overwritten value is reported as a stale read', () => {
+  expect(outcomesOf([answer(600), PAYS, checks(1500)])).toEqual({
+    answers: [500, 600],
+    violations: ['stale'],
+  });
+});
+
+test('a manual reply with a value that was never written is a thin-air violation', () => {
+  expect(outcomesOf([answer(123), checks(1500), checks(2000)])).toEqual({
+    answers: [123, 600],
+    violations: ['thin-air'],
+  });
+});
+
+test('a manual reply is not sent while the client’s host is down', () => {
+  const down: Intervention = { kind: 'crash', at: ms(1200), host: 'nariman-point' };
+  expect(outcomesOf([answer(123), down, checks(1500)]).answers).toEqual(['failed']);
+});
+
+test('a repeated manual reply is rejected as a no-op, and a numeric reply is rejected for a CRDT key', () => {
+  const simulation = createSimulation(runOf([answer(5)]));
+  simulation.runUntil(ms(1000));
+  expect(simulation.intervene({ ...answer(5), at: ms(1001) })).toEqual({ kind: 'changes-nothing' });
+  expect(simulation.intervene({ ...answer(), at: ms(1001) })).toBeNull();
+  const { id: client } = createSimulation({ ...runOf([]), scenario: 'merging' }).scenario
+    .clients[0]!;
+  const interventions = [{ ...answer(5), client }];
+  expect(resolveScenario({ ...runOf(interventions), scenario: 'merging' })).toMatchObject({
+    problem: { kind: 'contradicts', path: 'interventions.0.tells' },
+  });
+});
+
+test('with random manual replies under load, a clone has the same hash and measures as the original', () => {
+  const acts = fc.array(
+    fc.record(
+      {
+        kind: fc.constant('answer' as const),
+        at: fc.integer({ min: 1, max: ms(3000) }),
+        client: fc.constantFrom('crowd-1', 'crowd-2', 'crowd-3'),
+        tells: fc.constantFrom(600, 500, -1),
+      },
+      { requiredKeys: ['kind', 'at', 'client'] },
+    ),
+    { minLength: 4, maxLength: 12 },
+  );
+  fc.assert(
+    fc.property(acts, fc.constantFrom<Mode>('cp', 'ap', 'tunable'), (drawn, mode) => {
+      const run = runOf(
+        drawn.toSorted((a, b) => a.at - b.at),
+        mode,
+      );
+      const whole = createSimulation({ ...run, settings: [{ path: 'crowd.size', value: 6 }] });
+      whole.runUntil(ms(1500));
+      const clone = whole.clone();
+      for (const one of [whole, clone]) one.runUntil(ms(5000));
+      expect(clone.traceHash()).toBe(whole.traceHash());
+      expect(clone.measures()).toEqual(whole.measures());
+    }),
+    { numRuns: process.env['PROVE'] ? 500 : 6 },
+  );
+});

@@ -1,0 +1,83 @@
+import { expect, test } from 'vitest';
+import { MeasureHarness } from '../property/measure-harness.ts';
+
+test('replicas have converged once all hold the newest version that existed at the last heal', () => {
+  const harness = new MeasureHarness();
+  harness.cut(0);
+  const south = harness.pay(0);
+  const north = harness.pay(1);
+  harness.hold(0, south, 1);
+  harness.hold(1, north, 0);
+  expect(harness.measures().convergedAt).toBeNull();
+  harness.heal(0);
+  // Convergence needs only `north`, the newest version at the heal, and no later write.
+  harness.deliver(harness.send(north, 1, 0));
+  harness.pay(2);
+  expect(harness.measures().convergedAt).toBe(harness.now - 1);
+  expect(harness.measures().agree).toBe(false);
+});
+
+test('a newer write counts toward convergence in place of the version that it supersedes', () => {
+  const harness = new MeasureHarness();
+  harness.cut(0);
+  harness.pay(0);
+  harness.heal(0);
+  const newer = harness.pay(1);
+  expect(harness.measures().convergedAt).toBeNull();
+  harness.deliver(harness.send(newer, 1, 2));
+  // Replica 0 still holds the original version, which also counts.
+  expect(harness.measures().convergedAt).toBe(harness.now);
+});
+
+test('replicas do not count as converged while any link is cut', () => {
+  const harness = new MeasureHarness();
+  harness.cut(0);
+  harness.cut(1);
+  harness.heal(0);
+  expect(harness.measures().convergedAt).toBeNull();
+  harness.heal(1);
+  expect(harness.measures().convergedAt).toBe(harness.now);
+  harness.cut(1);
+  expect(harness.measures().convergedAt).toBeNull();
+});
+
+test('a crashed replica is ignored for convergence until it restarts', () => {
+  const harness = new MeasureHarness();
+  const paid = harness.pay(0);
+  harness.crash(2);
+  harness.cut(1);
+  harness.heal(1);
+  harness.deliver(harness.send(paid, 0, 1));
+  expect(harness.measures().convergedAt).toBe(harness.now);
+  harness.restart(2);
+  expect(harness.measures().convergedAt).toBeNull();
+  harness.deliver(harness.send(paid, 0, 2));
+  expect(harness.measures().convergedAt).toBe(harness.now);
+});
+
+test('without a heal, convergence is measured from ten seconds before the end of the run', () => {
+  const harness = new MeasureHarness();
+  const paid = harness.pay(0);
+  for (const to of [1, 2]) harness.deliver(harness.send(paid, 0, to));
+  expect(harness.measures().convergedAt).toBeNull();
+  harness.wait(55_000_000);
+  harness.check(0);
+  expect(harness.measures().convergedAt).toBe(50_000_000);
+});
+
+test('convergence after a heal starts a new epoch with no violations; the run’s total stays', () => {
+  const harness = new MeasureHarness();
+  harness.cut(0);
+  harness.pay(0);
+  const north = harness.pay(1);
+  expect(harness.measures().epoch).toMatchObject({ since: 0, verdict: 'violated', violations: 1 });
+  harness.heal(0);
+  for (const to of [0, 2]) harness.deliver(harness.send(north, 1, to));
+  expect(harness.measures().epoch).toMatchObject({
+    since: harness.now,
+    verdict: 'ok',
+    violations: 0,
+  });
+  expect(harness.measures()).toMatchObject({ verdict: 'violated', agree: true });
+  expect(harness.measures().violations.length).toBe(1);
+});

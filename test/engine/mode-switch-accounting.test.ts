@@ -1,0 +1,210 @@
+/**
+ * Checks that across a mode switch every acknowledged payment is either carried over or reported as lost. Each
+ * payment is a distinct power of two, so the final balance shows which were applied.
+ */
+import * as fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { amountOf, createSimulation } from '../../src/engine/index.ts';
+import type { Intervention, Mode, Simulation } from '../../src/engine/index.ts';
+import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
+import { ISLAND, check, ms, pay, runOf, simulated } from './runs.ts';
+
+const RUNS = process.env['PROVE'] ? 3000 : 60;
+const PAYMENTS = 9;
+
+const to = (mode: Mode, at: number): Intervention => ({
+  kind: 'switch',
+  at,
+  service: 'main',
+  mode,
+});
+const mode = fc.constantFrom<Mode>('cp', 'ap', 'tunable');
+const time = fc.integer({ min: ms(1000), max: ms(8000) });
+
+/** Every fault is repaired at 9 s. */
+const faults = fc.oneof(
+  fc.constant<Intervention[]>([]),
+  time.map((at): Intervention[] => [
+    { kind: 'cut', at, fibres: ISLAND },
+    { kind: 'heal', at: ms(9000), fibres: ISLAND },
+  ]),
+  fc.tuple(time, fc.constantFrom(...mumbai.hosts)).map(([at, { id: host }]): Intervention[] => [
+    { kind: 'crash', at, host },
+    { kind: 'restart', at: ms(9000), host },
+  ]),
+);
+
+function wrongAccounts(simulation: Simulation): string[] {
+  const spent = 600 - simulation.held(0, 'wallet')!.data!;
+  const lost = new Set(simulation.measures().lostWrites.map(({ version }) => version));
+  return simulation.history.flatMap(({ id, op, outcome }) => {
+    const amount = op.f === 'update' ? amountOf(op.change) : 0;
+    const isIn = (spent & amount) !== 0;
+    if (outcome === 'ok' && isIn === lost.has(id)) return [`${amount} in ${isIn}, lost ${!isIn}`];
+    return outcome === 'failed' && isIn ? [`${amount} was refused and paid`] : [];
+  });
+}
+
+test('under random switches and faults, every acknowledged payment is carried over or reported as lost', () => {
+  const switches = fc.array(fc.tuple(mode, time), { minLength: 1, maxLength: 3 });
+  const payments = fc.array(time, { minLength: PAYMENTS, maxLength: PAYMENTS });
+  const seeds = fc.integer({ min: 1, max: 1_000_000 });
+  fc.assert(
+    fc.property(seeds, mode, switches, payments, faults, (...drawn) => {
+      const [seed, first, turns, times, broken] = drawn;
+      const acts = [
+        ...times.map((at, i) => pay(at, i % 2 === 0 ? 'ravi' : 'asha', 2 ** i)),
+        ...turns.map(([next, at]) => to(next, at)),
+        ...broken,
+      ];
+      const interventions = acts.toSorted((a, b) => a.at - b.at);
+      const simulation = simulated(runOf({ mode: first, seed, interventions }), ms(15_000));
+      const { agree, epoch, violations } = simulation.measures();
+      expect(wrongAccounts(simulation)).toEqual([]);
+      expect(agree).toBe(true);
+      // After a switch to CP, the history since the switch is linearizable whatever came before.
+      if (simulation.mode('main') === 'cp') expect(epoch.verdict).toBe('ok');
+      expect(violations.filter(({ cause }) => cause.kind === 'bug')).toEqual([]);
+    }),
+    { numRuns: RUNS },
+  );
+}, 900_000);
+
+test('a write is not lost when two unapplied log entries build on it at a switch', () => {
+  const interventions: Intervention[] = [
+    // Only each client's first request runs. The skipped ones consume ids, which determine the random delays.
+    ...['ravi', 'asha'].flatMap((client) => [1, 4, 8].map((n) => pay(ms(1000), client, n))),
+    to('cp', ms(1000)),
+    pay(1_298_994, 'ravi', 256),
+    pay(5_425_818, 'ravi', 16),
+    pay(5_459_095, 'asha', 2),
+    { kind: 'cut', at: 5_461_207, fibres: ISLAND },
+    to('tunable', 5_476_618),
+    { kind: 'heal', at: ms(9000), fibres: ISLAND },
+  ];
+  const simulation = simulated(
+    runOf({ mode: 'tunable', seed: 517_032, interventions }),
+    ms(15_000),
+  );
+  expect(simulation.held(0, 'wallet')!.data).toBe(600 - 256 - 16 - 2);
+  expect(simulation.measures().lostWrites).toEqual([]);
+});
+
+test('a write is not lost when a concurrent, unacknowledged write builds on it', () => {
+  const interventions: Intervention[] = [
+    pay(ms(1000), 'ravi', 1),
+    pay(ms(1000), 'asha', 2),
+    { kind: 'crash', at: 1_037_470, host: 'nariman-point' },
+    to('ap', 1_072_931),
+    { kind: 'restart', at: ms(9000), host: 'nariman-point' },
+  ];
+  const simulation = simulated(runOf({ mode: 'cp', seed: 9626, interventions }), ms(15_000));
+  expect(simulation.history.map(({ outcome }) => outcome)).toEqual(['ok', 'unknown']);
+  expect(simulation.held(0, 'wallet')!.data).toBe(600 - 1 - 2);
+  expect(simulation.measures().lostWrites).toEqual([]);
+});
+
+const simulationOf = (first: Mode, acts: Intervention[]): Simulation =>
+  createSimulation(runOf({ mode: first, interventions: acts }));
+const cut: Intervention = { kind: 'cut', at: ms(2000), fibres: ISLAND };
+const heal: Intervention = { kind: 'heal', at: ms(8000), fibres: ISLAND };
+
+test('after a switch to CP, a minority’s payment is reported as lost only once the repair discards it', () => {
+  const simulation = simulationOf('ap', [
+    cut,
+    pay(ms(3000), 'asha', 50),
+    pay(ms(3100), 'ravi', 60),
+    to('cp', ms(4000)),
+    check(ms(7000), 'ravi'),
+    heal,
+  ]);
+  simulation.runUntil(ms(7900));
+  expect(simulation.measures()).toMatchObject({ lostWrites: [], epoch: { since: ms(4000) } });
+  simulation.runUntil(ms(10_000));
+  const [asha] = simulation.history;
+  expect(simulation.measures().lostWrites).toMatchObject([
+    { version: asha!.id, data: 550, cause: 'mode-switch' },
+  ]);
+});
+
+test('after a switch to AP, a fork from a commit that the minority missed is attributed to the partition', () => {
+  const simulation = simulationOf('cp', [
+    cut,
+    pay(ms(3000), 'ravi', 60),
+    to('ap', ms(4000)),
+    pay(ms(5000), 'asha', 50),
+    heal,
+  ]);
+  simulation.runUntil(ms(10_000));
+  const { violations, lostWrites } = simulation.measures();
+  expect(violations.map(({ kind, cause }) => [kind, cause.kind])).toEqual([['fork', 'cut']]);
+  const [ravi] = simulation.history;
+  expect(lostWrites).toMatchObject([{ version: ravi!.id, cause: 'mode-switch' }]);
+});
+
+test('the verdict since a switch counts only conflicts between operations after it', () => {
+  const acts = [cut, pay(ms(3000), 'ravi', 60), to('ap', ms(4000)), pay(ms(5000), 'asha', 50)];
+  const one = simulationOf('cp', acts);
+  one.runUntil(ms(7000));
+  // Asha's payment conflicts only with Ravi's, which came before the switch.
+  expect(one.measures()).toMatchObject({ verdict: 'violated', epoch: { verdict: 'ok' } });
+  const two = simulationOf('cp', [...acts, pay(ms(6000), 'ravi', 1), check(ms(6500), 'asha')]);
+  two.runUntil(ms(7000));
+  const { epoch, violations } = two.measures();
+  expect(epoch).toMatchObject({ since: ms(4000), verdict: 'violated', violations: 1 });
+  expect(violations.filter(({ inherited }) => !inherited)).toMatchObject([{ kind: 'stale' }]);
+});
+
+test('reading a balance from before a switch is a stale read, not a thin-air read', () => {
+  const payments = [pay(ms(3000), 'ravi', 60), to('ap', ms(4000)), pay(ms(5000), 'ravi', 1)];
+  const checks = [check(ms(6000), 'asha'), check(ms(6500), 'asha')];
+  const simulation = simulationOf('cp', [cut, ...payments, ...checks]);
+  simulation.runUntil(ms(7000));
+  expect(simulation.measures().violations.map(({ kind }) => kind)).toEqual(['stale']);
+});
+
+describe('after a mode switch, the replicas reported as behind', () => {
+  const behind = (simulation: Simulation) => {
+    simulation.runUntil(ms(7500));
+    return simulation.measures().divergence.differing.flatMap(({ slots }) => slots);
+  };
+  // Enough payments to make the old log longer than the new one.
+  const paid = Array.from({ length: 20 }, (_, i) => pay(ms(1000) + 40_000 * i, 'asha', 1));
+  const later = pay(ms(6000), 'ravi', 10);
+
+  test('are the partitioned minority with its pre-switch writes, not the majority', () => {
+    const waits = pay(ms(3000), 'asha', 50);
+    expect(behind(simulationOf('ap', [...paid, cut, waits, to('cp', ms(4000)), later]))).toEqual([
+      0, 1,
+    ]);
+  });
+
+  test.each([
+    ['ap', ['cp']],
+    ['cp', ['ap']],
+    ['cp', ['ap', 'cp']],
+  ] as const)(
+    'include only a replica that was paused under %s and missed the switches %j',
+    (first, turns) => {
+      const pause: Intervention = { kind: 'pause', at: ms(2000), host: 'nariman-point' };
+      const switches = turns.map((next, i) => to(next, ms(3000 + 1000 * i)));
+      expect(behind(simulationOf(first, [...paid, pause, ...switches, later]))).toEqual([0]);
+    },
+  );
+});
+
+test('a payment with an unknown outcome at a switch may appear later without a violation', () => {
+  const interventions = [
+    pay(ms(3900), 'asha', 50),
+    { ...cut, at: ms(3901) },
+    to('ap', ms(4000)),
+    pay(ms(5000), 'ravi', 1),
+    pay(ms(5500), 'ravi', 1),
+    check(ms(6000), 'asha'),
+  ];
+  const simulation = simulated(runOf({ mode: 'cp', seed: 1, interventions }), ms(7000));
+  const [unknown, , , seen] = simulation.history;
+  expect([unknown!.outcome, seen!.seen?.id]).toEqual(['unknown', unknown!.id]);
+  const { verdict, underRule, epoch, violations } = simulation.measures();
+  expect([verdict, underRule, epoch.verdict, violations]).toEqual(['ok', 'ok', 'ok', []]);
+});

@@ -1,0 +1,418 @@
+/** Tests switching a service's mode during a run: in a partition, with a replica down, and at random times. */
+import * as fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { composeSimulation, createSimulation, resolveScenario } from '../../src/engine/index.ts';
+import type {
+  Intervention,
+  Mode,
+  Observer,
+  OperationRecord,
+  Run,
+  Simulation,
+} from '../../src/engine/index.ts';
+import type { DynamoState } from '../../src/engine/protocol/dynamo/types.ts';
+import type { RaftState } from '../../src/engine/protocol/raft/state.ts';
+import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
+import { fullEngineParts } from '../../src/engine/scenario/parts.ts';
+import type { FullEngineParts } from '../../src/engine/scenario/plain-parts.ts';
+import { groupsIn } from '../../src/worker/run/groups.ts';
+import { ISLAND, check, ms, pay, runOf, simulated } from './runs.ts';
+
+const SOUTH = [0, 1];
+const ALL = [0, 1, 2, 3, 4];
+
+const to = (mode: Mode, at: number): Intervention => ({
+  kind: 'switch',
+  at,
+  service: 'main',
+  mode,
+});
+const cut = (at: number): Intervention => ({ kind: 'cut', at, fibres: ISLAND });
+const heal = (at: number): Intervention => ({ kind: 'heal', at, fibres: ISLAND });
+const crash = (at: number, host: string): Intervention => ({ kind: 'crash', at, host });
+const restart = (at: number, host: string): Intervention => ({ kind: 'restart', at, host });
+
+const runWith = (mode: Mode, interventions: Intervention[], seed = 7): Run =>
+  runOf({ mode, interventions, seed });
+function composedOf(run: Run, parts: FullEngineParts): Simulation {
+  const scenario = resolveScenario(run);
+  if (!scenario.ok) throw new Error('the stage does not resolve');
+  return composeSimulation(run, scenario.value, parts);
+}
+const balances = (simulation: Simulation, slots = ALL) =>
+  slots.map((slot) => simulation.held(slot, 'wallet')?.data);
+const outcomes = ({ history }: Simulation) => history.map(({ outcome }) => outcome);
+const same = (balance: number) => ALL.map(() => balance);
+
+describe('a mode switch while the island city is partitioned', () => {
+  test('from CP to AP lets the minority serve requests from its last state', () => {
+    const simulation = createSimulation(
+      runWith('cp', [
+        pay(ms(1000), 'asha', 100),
+        cut(ms(2000)),
+        pay(ms(3000), 'asha', 50),
+        to('ap', ms(4000)),
+        pay(ms(5000), 'asha', 50),
+        heal(ms(8000)),
+      ]),
+    );
+    simulation.runUntil(ms(7000));
+    expect(outcomes(simulation)).toEqual(['ok', 'failed', 'ok']);
+    expect(balances(simulation)).toEqual([450, 450, 500, 500, 500]);
+    simulation.runUntil(ms(12_000));
+    expect(balances(simulation)).toEqual(same(450));
+    const switchEvents = simulation.chronicle.filter(
+      ({ happening }) => happening.kind === 'switched',
+    );
+    expect(switchEvents).toMatchObject([{ first: ms(4000), count: 1, happening: { mode: 'ap' } }]);
+  });
+
+  const acts = [
+    pay(ms(1000), 'asha', 100),
+    cut(ms(2000)),
+    pay(ms(3000), 'asha', 50),
+    to('cp', ms(4000)),
+    pay(ms(6000), 'asha', 10),
+    check(ms(6000), 'ravi'),
+  ];
+
+  test('from AP to CP makes the minority fail requests, and keeps its acknowledged writes until the repair', () => {
+    const simulation = createSimulation(runWith('ap', [...acts, heal(ms(8000))]));
+    simulation.runUntil(ms(7000));
+    expect(outcomes(simulation)).toEqual(['ok', 'ok', 'failed', 'ok']);
+    expect(simulation.history.at(-1)!.seen?.data).toBe(500);
+    expect(balances(simulation)).toEqual([450, 450, 500, 500, 500]);
+    // The majority has not written since the switch, so the minority's write is carried over.
+    simulation.runUntil(ms(10_000));
+    expect(balances(simulation)).toEqual(same(450));
+  });
+
+  test('from AP to CP lets the majority’s later write win over the minority’s earlier one', () => {
+    const north = pay(ms(7000), 'ravi', 30);
+    const simulation = simulated(runWith('ap', [...acts, north, heal(ms(8000))]), ms(12_000));
+    expect(balances(simulation)).toEqual(same(470));
+  });
+
+  test('to CP with no majority on any side fails all requests until a majority is reconnected', () => {
+    const navi = ['harbour', 'sion-panvel-bridge', 'airoli'];
+    const simulation = createSimulation(
+      runWith('ap', [
+        cut(ms(1000)),
+        { kind: 'cut', at: ms(1001), fibres: navi },
+        to('cp', ms(2000)),
+        pay(ms(4000), 'asha', 10),
+        pay(ms(4000), 'ravi', 10),
+        heal(ms(6000)),
+        pay(ms(8000), 'ravi', 10),
+      ]),
+    );
+    simulation.runUntil(ms(10_000));
+    expect(outcomes(simulation)).toEqual(['failed', 'failed', 'ok']);
+    expect(simulation.history[0]!.reply?.gathered).toEqual({ have: 2, of: 5, need: 3 });
+  });
+});
+
+describe('a replica that misses a mode switch', () => {
+  test.each([
+    ['cp', 'ap'],
+    ['ap', 'cp'],
+  ] as const)('by being down switches from %s to %s on restart', (before, after) => {
+    const simulation = createSimulation(
+      runWith(before, [
+        pay(ms(1000), 'asha', 100),
+        crash(ms(2000), 'nariman-point'),
+        to(after, ms(3000)),
+        restart(ms(5000), 'nariman-point'),
+        pay(ms(7000), 'asha', 50),
+      ]),
+    );
+    simulation.runUntil(ms(4000));
+    expect(simulation.facts(0)).toBeUndefined();
+    simulation.runUntil(ms(5000));
+    expect(simulation.held(0, 'wallet')?.data).toBe(500);
+    simulation.runUntil(ms(9000));
+    expect(outcomes(simulation)).toEqual(['ok', 'ok']);
+    expect(balances(simulation)).toEqual(same(450));
+  });
+
+  test('twice, holding the only copy of a payment, yields to payments made since', () => {
+    const alone = (['crash', 'restart'] as const).map((kind, i) => ({
+      kind,
+      at: ms(1005 + 6000 * i),
+      host: 'nariman-point',
+    }));
+    const simulation = simulated(
+      runWith('ap', [
+        // Only the coordinator has this payment when it crashes.
+        pay(ms(1000), 'asha', 100),
+        ...alone,
+        cut(ms(1001)),
+        to('cp', ms(2000)),
+        pay(ms(4000), 'ravi', 30),
+        to('ap', ms(5000)),
+        heal(ms(6000)),
+      ]),
+      ms(12_000),
+    );
+    expect(outcomes(simulation)).toEqual(['ok', 'ok']);
+    expect(balances(simulation)).toEqual(same(570));
+  });
+
+  test('by being paused switches when it resumes', () => {
+    const simulation = createSimulation(
+      runWith('cp', [
+        { kind: 'pause', at: ms(1000), host: 'worli' },
+        to('ap', ms(2000)),
+        { kind: 'resume', at: ms(4000), host: 'worli' },
+      ]),
+    );
+    const names = () => simulation.replicas.map(({ protocol }) => protocol.name);
+    simulation.runUntil(ms(3000));
+    expect(names()).toEqual(['dynamo', 'raft', 'dynamo', 'dynamo', 'dynamo']);
+    simulation.runUntil(ms(4000));
+    expect(names()).toEqual(ALL.map(() => 'dynamo'));
+  });
+});
+
+test('a mode switch fails an in-flight read and leaves an in-flight payment’s outcome unknown', () => {
+  const simulation = simulated(
+    runWith('cp', [check(ms(1000), 'ravi'), pay(ms(1000), 'asha', 100), to('ap', ms(1002))]),
+    ms(3000),
+  );
+  expect(simulation.history.map(({ outcome, why }) => [outcome, why])).toEqual([
+    ['failed', 'switched'],
+    ['unknown', 'switched'],
+  ]);
+});
+
+test.each([
+  ['cp', 'ap'],
+  ['ap', 'cp'],
+] as const)(
+  'messages sent at the same instant as a switch, but before it, are dropped: %s to %s',
+  (first, next) => {
+    const at = ms(3000);
+    const all = (kind: 'pause' | 'resume', time: number) =>
+      mumbai.hosts.map(({ id: host }): Intervention => ({ kind, at: time, host }));
+    const kinds = { before: new Set<string>(), since: new Set<string>() };
+    const watcher: Observer = {
+      clone: () => watcher,
+      delivered({ from, to, kind, dueAt }) {
+        if (from >= 0 && to >= 0) kinds[dueAt < at ? 'before' : 'since'].add(kind);
+      },
+    };
+    // A resumed host immediately sends the messages for its overdue timers.
+    const run = runWith(first, [...all('pause', ms(1000)), ...all('resume', at), to(next, at)]);
+    createSimulation(run, { observers: () => [watcher] }).runUntil(ms(5000));
+    expect(kinds.before.size).toBeGreaterThan(0);
+    expect(kinds.since.size).toBeGreaterThan(0);
+    expect([...kinds.since].filter((kind) => kinds.before.has(kind))).toEqual([]);
+  },
+);
+
+test('switching between AP and tunable changes only the quorum sizes', () => {
+  const simulation = simulated(
+    runWith('ap', [
+      pay(ms(1000), 'asha', 100),
+      to('tunable', ms(1001)),
+      cut(ms(2000)),
+      pay(ms(3000), 'asha', 50),
+      to('ap', ms(4000)),
+      pay(ms(5000), 'asha', 50),
+    ]),
+    ms(6000),
+  );
+  expect(outcomes(simulation)).toEqual(['ok', 'failed', 'ok']);
+  expect(balances(simulation, SOUTH)).toEqual([450, 450]);
+});
+
+describe('custom quorums that a minority cannot meet, after a switch to AP', () => {
+  const acts = [
+    cut(ms(2000)),
+    pay(ms(3000), 'asha', 50),
+    to('ap', ms(4000)),
+    pay(ms(5000), 'asha', 50),
+    check(ms(6000), 'asha'),
+  ];
+  const settings = ['read', 'write'].map((level) => ({ path: `services.main.${level}`, value: 3 }));
+  const after = (mode: Mode) => simulated({ ...runWith(mode, acts), settings }, ms(7000));
+
+  test('no longer apply if they were set for tunable mode, so the minority is available', () => {
+    const simulation = after('tunable');
+    expect(outcomes(simulation)).toEqual(['failed', 'ok', 'ok']);
+    const [south] = groupsIn(simulation, ISLAND);
+    expect(south).toMatchObject({ name: 'south', statement: 'answers-alone' });
+  });
+
+  test('still apply if they were set under CP, since they are not specific to one mode', () => {
+    const simulation = after('cp');
+    expect(outcomes(simulation)).toEqual(['failed', 'failed', 'failed']);
+    const [south] = groupsIn(simulation, ISLAND);
+    expect(south).toMatchObject({ name: 'south', statement: 'cannot-decide' });
+  });
+});
+
+test('a replica paused through two mode switches converges after it resumes', () => {
+  const simulation = simulated(
+    runWith('tunable', [
+      pay(ms(1000), 'asha', 100),
+      { kind: 'pause', at: ms(2000), host: 'vashi' },
+      to('cp', ms(3000)),
+      to('tunable', ms(5000)),
+      { kind: 'resume', at: ms(6000), host: 'vashi' },
+    ]),
+    ms(12_000),
+  );
+  expect(balances(simulation)).toEqual(same(500));
+  expect(simulation.measures().convergedAt).toBeGreaterThanOrEqual(ms(6000));
+});
+
+test('switching to the current mode is rejected live, and is a no-op in a scripted run', () => {
+  const simulation = createSimulation(runWith('cp', []));
+  simulation.runUntil(ms(1000));
+  expect(simulation.intervene(to('cp', ms(1001)))).toEqual({ kind: 'changes-nothing' });
+  expect(simulation.intervene(to('ap', ms(1001)))).toBeNull();
+  simulation.runUntil(ms(2000));
+  expect(simulation.mode('main')).toBe('ap');
+  expect(simulation.intervene(to('ap', ms(2001)))).toEqual({ kind: 'changes-nothing' });
+  const twice = simulated(runWith('cp', [to('cp', ms(1000)), pay(ms(2000), 'asha', 1)]), ms(3000));
+  expect(outcomes(twice)).toEqual(['ok']);
+  expect((twice.replicas[0]!.state as RaftState).term).toBeGreaterThan(0);
+});
+
+const someMode = fc.constantFrom<Mode>('cp', 'ap', 'tunable');
+const someRun = fc.record({
+  seed: fc.integer({ min: 1, max: 10_000 }),
+  mode: someMode,
+  switches: fc.array(fc.tuple(someMode, fc.integer({ min: ms(1000), max: ms(6000) })), {
+    minLength: 1,
+    maxLength: 4,
+  }),
+  faults: fc.subarray([
+    cut(ms(1500)),
+    heal(ms(4500)),
+    crash(ms(2500), 'worli'),
+    restart(ms(5500), 'worli'),
+    crash(ms(3000), 'vashi'),
+  ]),
+});
+
+describe('a mode switch at an arbitrary time', () => {
+  test('gives the same hash whether scripted in advance or applied live to a clone', () => {
+    const moment = fc.integer({ min: ms(500), max: ms(6500) });
+    fc.assert(
+      fc.property(someRun, moment, ({ seed, mode, switches, faults }, at) => {
+        const payments = [1100, 2100, 3100, 4100, 5100].flatMap((time) => [
+          pay(ms(time), 'asha', 10),
+          pay(ms(time) + 500, 'ravi', 20),
+        ]);
+        const acts = [...faults, ...payments, ...switches.map(([next, time]) => to(next, time))];
+        const interventions = acts.toSorted((a, b) => a.at - b.at);
+        const run = runOf({ mode, seed, interventions });
+        const straight = simulated(run, ms(8000));
+        const earlier = interventions.filter((act) => act.at <= at);
+        const forked = createSimulation({ ...run, interventions: earlier });
+        forked.runUntil(at);
+        const clone = forked.clone();
+        for (const act of interventions.slice(earlier.length)) clone.replay(act);
+        forked.runUntil(ms(7000));
+        clone.runUntil(ms(8000));
+        expect(clone.traceHash()).toBe(straight.traceHash());
+        expect(balances(clone)).toEqual(balances(straight));
+      }),
+      { numRuns: 25 },
+    );
+  });
+
+  /**
+   * Runs to 9 s and returns the counts of acknowledged and pending payments, and the distinct amounts debited on
+   * the replicas.
+   */
+  function paidOff(
+    run: Run,
+    parts: FullEngineParts,
+  ): { paid: number; pending: number; left: number[] } {
+    const simulation = composedOf(run, parts);
+    simulation.runUntil(ms(9000));
+    const count = (outcome: string) => outcomes(simulation).filter((one) => one === outcome).length;
+    const left = new Set(balances(simulation).map((balance) => 600 - (balance ?? 0)));
+    return { paid: count('ok'), pending: count('unknown'), left: [...left] };
+  }
+
+  function runsThatLose(parts: FullEngineParts, runs: number): number {
+    let losing = 0;
+    for (let seed = 1; seed <= runs; seed++) {
+      const mode = seed % 2 === 0 ? 'cp' : 'ap';
+      const at = ms(2000) + seed * 7919;
+      const payments: Intervention[] = [];
+      for (let time = ms(1000); time < at; time += ms(130)) payments.push(pay(time, 'asha', 1));
+      const last = to(mode === 'cp' ? 'ap' : 'cp', at);
+      const run = runOf({ mode, seed, interventions: [...payments, last] });
+      const { paid, pending, left } = paidOff(run, parts);
+      const [spent, ...others] = left;
+      if (others.length > 0 || spent! < paid || spent! > paid + pending) losing++;
+    }
+    return losing;
+  }
+
+  test('carries over every acknowledged payment when there is no partition', () => {
+    expect(runsThatLose(fullEngineParts, 40)).toBe(0);
+  });
+
+  /** Injects a bug: `alter` changes each replica's state just before the handover. */
+  const withBug = (alter: (state: object, replica: number) => object): FullEngineParts => {
+    const protocols = Object.entries(fullEngineParts.protocols).map(([name, protocol]) => {
+      const leave: typeof protocol.leave = (was, ground) =>
+        protocol.leave({ ...was, state: alter(was.state!, was.id) }, ground);
+      return [name, { ...protocol, leave }];
+    });
+    return { ...fullEngineParts, protocols: Object.fromEntries(protocols) };
+  };
+
+  test('loses payments if only one replica hands over its versions (injected bug)', () => {
+    const alone = withBug((state, replica) =>
+      'store' in state && replica !== 2 ? { ...(state as DynamoState), store: new Map() } : state,
+    );
+    expect(runsThatLose(alone, 40)).toBeGreaterThan(0);
+  });
+
+  /**
+   * Crashes the leader right after it acknowledges a payment, switches to AP, and returns the other replicas'
+   * balances. Returns null unless Asha's replica is the leader.
+   */
+  function balancesWithoutLeader(
+    seed: number,
+    parts: FullEngineParts,
+  ): Set<number | null | undefined> | null {
+    const payment = pay(ms(1000), 'asha', 100);
+    const before = simulated(runWith('cp', [payment], seed), ms(1500));
+    const [{ finishedAt, outcome }] = before.history as [OperationRecord];
+    const leader = ALL.find((slot) => before.facts(slot)?.role === 'leader');
+    // With another leader, the reply to Asha's replica would also announce the commit.
+    if (leader !== 0 || outcome !== 'ok') return null;
+    const gone = finishedAt + 1;
+    const acts = [payment, crash(gone, 'nariman-point'), to('ap', gone)];
+    const simulation = composedOf(runWith('cp', acts, seed), parts);
+    simulation.runUntil(ms(6000));
+    return new Set(balances(simulation, ALL.slice(1)));
+  }
+  const ledBySouth = (parts: FullEngineParts) =>
+    Array.from({ length: 24 }, (_, i) => balancesWithoutLeader(i + 1, parts)).filter(
+      (found) => found !== null,
+    );
+
+  test('carries over log entries that a replica has not yet applied', () => {
+    const found = ledBySouth(fullEngineParts);
+    expect(found.length).toBeGreaterThan(2);
+    for (const each of found) expect([...each]).toEqual([500]);
+  });
+
+  test('loses a payment if replicas drop their unapplied entries (injected bug)', () => {
+    const forgetful = withBug((state) => {
+      if (!('log' in state)) return state;
+      const { log, lastApplied } = state as RaftState;
+      return { ...state, log: { ...log, length: lastApplied + 1 } };
+    });
+    expect(ledBySouth(forgetful).some((each) => each.has(600))).toBe(true);
+  });
+});

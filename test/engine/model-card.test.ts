@@ -1,0 +1,117 @@
+/** Checks that the model card reports the parameters that a scenario actually runs with. */
+import { expect, test } from 'vitest';
+import {
+  createSimulation,
+  mumbai,
+  scenarioModelCard,
+  plainRaft,
+  resolveScenario,
+} from '../../src/engine/index.ts';
+import type {
+  Flight,
+  Intervention,
+  LatencySpec,
+  Observer,
+  Run,
+  Scenario,
+} from '../../src/engine/index.ts';
+import { runOf } from '../engine/runs.ts';
+
+function scenarioOf(run: Partial<Run>): Scenario {
+  const resolved = resolveScenario(runOf(run));
+  if (!resolved.ok) throw new Error(resolved.problem.path);
+  return resolved.value;
+}
+
+/** Returns the sorted latencies of all messages delivered between different sites. */
+function crossings(scenario: string): number[] {
+  const taken: number[] = [];
+  const { hosts } = scenarioOf({ scenario });
+  const observer: Observer = {
+    clone: () => observer,
+    delivered: ({ from, to, sentAt, dueAt }: Flight) => {
+      const [a, b] = [from, to].map((slot) => simulation.replicas[slot]);
+      if (a && b && hosts[a.host]!.site !== hosts[b.host]!.site) taken.push(dueAt - sentAt);
+    },
+  };
+  const simulation = createSimulation(runOf({ scenario, mode: 'ap' }), {
+    observers: () => [observer],
+  });
+  simulation.runUntil(9_000_000);
+  return taken.sort((a, b) => a - b);
+}
+
+test.each(['mumbai', 'india'])(
+  'in %s, observed latencies stay within the model card’s range and approach both ends',
+  (scenario) => {
+    const { least, most } = scenarioModelCard(scenarioOf({ scenario })).pairs!;
+    const taken = crossings(scenario);
+    expect(taken[0]).toBeGreaterThanOrEqual(least);
+    expect(taken[0]).toBeLessThan(least * 1.05);
+    expect(taken.at(-1)).toBeLessThanOrEqual(most!);
+    expect(taken.at(-1)).toBeGreaterThan(most! * 0.95);
+  },
+);
+
+test('the model card reflects the run’s mode and settings', () => {
+  expect(scenarioModelCard(scenarioOf({ mode: 'cp' }))).toMatchObject({
+    services: [{ protocol: 'raft', copies: 5, config: { electionTimeoutMin: 150_000 } }],
+    loss: 0,
+    fromEpisode: true,
+    disk: null,
+  });
+  const settings = [
+    { path: 'services.main.dynamo.n', value: 3 },
+    { path: 'fibres.harbour.loss', value: 0.25 },
+    { path: 'clients.asha.deadline', value: 200_000 },
+  ];
+  expect(scenarioModelCard(scenarioOf({ mode: 'ap', settings }))).toMatchObject({
+    services: [{ protocol: 'dynamo', copies: 5, config: { n: 3, read: 'ONE' } }],
+    loss: 0.25,
+    deadline: { least: 200_000, most: mumbai.clients[1]!.deadline },
+    fromEpisode: false,
+  });
+  const disk: LatencySpec = { kind: 'constant', micros: 700 };
+  const hosts = mumbai.hosts.map((host) => (host.id === 'bkc' ? { ...host, disk } : host));
+  expect(scenarioModelCard({ ...mumbai, hosts }).disk).toEqual({ least: 700, most: 700 });
+  const alone = { ...mumbai, clients: [], fibres: [], cuts: [] };
+  expect(scenarioModelCard(alone)).toMatchObject({ pairs: null, cables: null, access: null });
+});
+
+test.each<[LatencySpec, number, number | null]>([
+  [{ kind: 'constant', micros: 7 }, 7, 7],
+  [{ kind: 'uniform', min: 3, max: 9 }, 3, 9],
+  [{ kind: 'exponential', mean: 50 }, 0, null],
+  [{ kind: 'exponential', mean: 50, min: 20 }, 20, null],
+  [{ kind: 'pareto', scale: 30, alpha: 2 }, 30, null],
+  [
+    {
+      kind: 'mixture',
+      parts: [
+        { weight: 1, of: { kind: 'constant', micros: 40 } },
+        { weight: 1, of: { kind: 'uniform', min: 10, max: 20 } },
+      ],
+    },
+    10,
+    40,
+  ],
+])('a link with latency %o has the range %s to %s', (latency, least, most) => {
+  const [first, ...others] = mumbai.fibres;
+  const card = scenarioModelCard({ ...mumbai, fibres: [{ ...first!, latency }] });
+  expect(card.cables).toEqual({ least, most });
+  // One unbounded link makes the overall maximum unbounded.
+  expect(
+    scenarioModelCard({ ...mumbai, fibres: [{ ...first!, latency }, ...others] }).pairs!.most,
+  ).toEqual(most === null ? null : expect.any(Number));
+});
+
+test('the schema-free startup path accepts only plain Raft runs without membership changes', () => {
+  const members: Intervention = { kind: 'members', at: 5, service: 'main', hosts: ['bkc'] };
+  const cut: Intervention = { kind: 'cut', at: 5, fibres: ['harbour'] };
+  expect(plainRaft(runOf({ mode: 'cp', interventions: [cut] }))).toEqual(
+    scenarioOf({ mode: 'cp' }),
+  );
+  expect(plainRaft(runOf({ mode: 'cp', interventions: [members] }))).toBeNull();
+  expect(plainRaft(runOf({ mode: 'ap' }))).toBeNull();
+  expect(plainRaft(runOf({ scenario: 'india', mode: 'cp' }))).toBeNull();
+});

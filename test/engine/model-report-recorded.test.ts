@@ -1,0 +1,213 @@
+/** Consistency reports for recorded register histories with repeated, initial or thin-air values. */
+import { describe, expect, test } from 'vitest';
+import { imported } from '../../src/engine/checker/imported.ts';
+import { convergenceOfReads } from '../../src/engine/checker/weak/agreement.ts';
+import { proofOfLag, recencyOf } from '../../src/engine/checker/weak/recency.ts';
+import { eventsOf } from '../../src/engine/history/recorder.ts';
+import { judgeLinearizable, judgeRecorded, modelReportOfRecorded } from '../../src/engine/index.ts';
+import type { ConsistencyModel, RecordedHistory, Verdict } from '../../src/engine/index.ts';
+import { asciiHistory } from '../property/ascii-histories.ts';
+import { litmus } from '../property/litmus.ts';
+
+type Row = readonly [process: number, type: string, f: string, value: unknown, key?: string];
+
+function judged(init: unknown, rows: readonly Row[]) {
+  const events = rows.map(([process, type, f, value, key = null]) => {
+    return { process, type, f, value, key } as RecordedHistory['events'][number];
+  });
+  const history: RecordedHistory = { id: 'few', model: 'cas-register', init, events };
+  const linearizable = judgeLinearizable(history);
+  const ladder = modelReportOfRecorded(history, linearizable, { bounds: { k: 0, t: 0 } })!;
+  const of = (model: ConsistencyModel): Verdict => ladder.rungs[model].verdict;
+  return { linearizable: linearizable.verdict, of, ladder };
+}
+
+const did = (process: number, f: string, value: unknown, key?: string): readonly Row[] => {
+  const asked = f === 'read' ? null : value;
+  return key === undefined
+    ? [
+        [process, 'invoke', f, asked],
+        [process, 'ok', f, value],
+      ]
+    : [
+        [process, 'invoke', f, asked, key],
+        [process, 'ok', f, value, key],
+      ];
+};
+
+describe('reads-from inference', () => {
+  test('a CAS that writes the value it expects does not read from itself', () => {
+    const { linearizable, of } = judged(1, [...did(0, 'cas', [1, 1]), ...did(1, 'read', 1)]);
+    expect([linearizable, of('sequential'), of('read-committed')]).toEqual(['ok', 'ok', 'ok']);
+    // The CAS can only have read from the later write of 7, never from itself.
+    const late = judged(0, [...did(0, 'cas', [7, 7]), ...did(1, 'write', 7)]);
+    expect([late.linearizable, late.of('sequential')]).toEqual(['violated', 'ok']);
+  });
+
+  test('a read with two possible later writers leaves the weaker models unknown', () => {
+    const rows = [...did(1, 'read', 7), ...did(1, 'write', 7), ...did(0, 'write', 7)];
+    const { linearizable, of } = judged(0, rows);
+    expect([linearizable, of('sequential'), of('causal')]).toEqual([
+      'violated',
+      'unknown',
+      'unknown',
+    ]);
+  });
+
+  test('a CAS and a read of a never-written value give a thin-air proof', () => {
+    const { of, ladder } = judged(1, [...did(0, 'cas', [2, 1]), ...did(0, 'read', 2)]);
+    expect(of('read-your-writes')).toBe('violated');
+    expect(ladder.rungs['read-your-writes'].proof?.kind).toBe('thin-air');
+  });
+});
+
+test('causal consistency is decided only if each read has a unique possible writer', () => {
+  const sample = litmus('A w x 1\nB r x 1');
+  expect(judgeRecorded(sample, 'causal')).toMatchObject({ verdict: 'ok', why: null });
+  const twice = litmus('A w x 1\nC w x 1\nB r x 1');
+  expect(judgeRecorded(twice, 'causal')).toMatchObject({ verdict: 'unknown', why: 'undecided' });
+  // The second write of 1 starts after the read, so the writer is unique.
+  const later = litmus('A w x 1\nB r x 1\nC w x 1');
+  expect(judgeRecorded(later, 'causal')).toMatchObject({ verdict: 'ok', why: null });
+});
+
+test('a non-register history gets no consistency report', () => {
+  const queue = { ...litmus('A w x 1'), model: 'queue' } as const;
+  expect([modelReportOfRecorded(queue), judgeRecorded(queue, 'causal')]).toEqual([null, null]);
+});
+
+test('an update that reads a value older than its session’s write violates read-your-writes', () => {
+  const { rungs } = modelReportOfRecorded(litmus('A w x 1\nA u x 0 2'))!;
+  expect(rungs['read-your-writes']).toMatchObject({ verdict: 'violated', operations: [0, 1] });
+});
+
+test('the report counts operations, reads, concurrent and pending operations', () => {
+  const { rungs, counts, worst } = modelReportOfRecorded(
+    asciiHistory(
+      'cas-register',
+      0,
+      `
+      []            write 1
+        []          read → 0
+          [------]  write 2
+            []      read → 1
+             [----? cas [2, 3]
+              [-]   read → 2`,
+    ),
+  )!;
+  expect(counts).toEqual({ operations: 6, reads: 3, concurrent: 4, pending: 1 });
+  expect(worst).toEqual({ k: 1, t: 1 });
+  expect(rungs['bounded-staleness']).toMatchObject({ verdict: 'ok', checked: 3 });
+  expect(rungs['strong-eventual']).toMatchObject({ why: 'other', checked: 0 });
+  // Each process has a single operation, so there is nothing to check.
+  expect(rungs['read-your-writes']).toMatchObject({ verdict: 'ok', checked: 0 });
+});
+
+test('read-your-writes counts only the reads that can be compared with the session’s writes', () => {
+  const { rungs, worst } = modelReportOfRecorded(litmus('A w x 1\nA r x 1\nB w x 2\nA r x 2'))!;
+  expect(rungs['read-your-writes']).toMatchObject({ verdict: 'ok', checked: 1 });
+  expect(worst).toEqual({ k: 0, t: 0 });
+});
+
+test('session guarantees are checked for all clients, even beyond the 40th', () => {
+  const others = Array.from({ length: 40 }, (_, client) => `C${client} r z 0`).join('\n');
+  const { rungs } = modelReportOfRecorded(litmus(`${others}\nA w x 1\nA w y 1\nB r y 1\nB r x 0`))!;
+  expect(rungs['monotonic-writes']).toMatchObject({
+    verdict: 'violated',
+    operations: [40, 41, 42, 43],
+  });
+});
+
+test('a weaker model’s violation decides an inconclusive linearizability search; otherwise it stays unknown', () => {
+  const history = asciiHistory(
+    'cas-strict',
+    0,
+    `
+    [x     cas [7, 8]
+      []   cas [0, 1]
+        [] cas [0, 0]`,
+  );
+  const found = judgeLinearizable(history);
+  const { linearizable } = modelReportOfRecorded(history, found)!.rungs;
+  expect(linearizable).toMatchObject({ verdict: 'violated', why: null, proof: { kind: 'search' } });
+  const sample = litmus('A w x 1\nA w x 1\nA w y 1\nA r y 0');
+  const open = { ...found, verdict: 'unknown', witness: null } as const;
+  const { rungs } = modelReportOfRecorded(sample, open)!;
+  expect(rungs.linearizable).toMatchObject({ verdict: 'violated', operations: [2, 3] });
+  const held = modelReportOfRecorded(litmus('A w x 1\nA w x 1\nA r x 1'), open)!;
+  expect(held.rungs.linearizable).toMatchObject({ verdict: 'unknown', why: 'budget' });
+});
+
+test('reading a session’s first blind write after its second violates monotonic reads', () => {
+  const { rungs } = modelReportOfRecorded(litmus('A w x 1\nA w x 2\nB r x 2\nB r x 1'))!;
+  expect(rungs['monotonic-reads']).toMatchObject({ verdict: 'violated', operations: [0, 1, 2, 3] });
+});
+
+describe('agreement of final reads', () => {
+  const agreement = (lines: string) => convergenceOfReads(imported(litmus(lines))!.records);
+
+  test('is checked only after all writes complete, and needs at least two reads', () => {
+    const one = agreement('A r x 0\nA w x 1\nB r x 1');
+    expect(one).toEqual({ verdict: 'unknown', checked: 0, operations: [] });
+    expect(agreement('A w x 1\nA r x 1\nB r x 1')).toMatchObject({ verdict: 'ok', checked: 2 });
+    expect(agreement('A w x 1\nA r x 1\nB r x 0').operations).toEqual([1, 2]);
+    expect(agreement('A w x 1\nA r x 1\nB r x 0\nA r x 1').operations).toEqual([2, 3]);
+  });
+
+  test('a declined update counts as complete, but one of unknown outcome does not', () => {
+    const { records } = imported(litmus('A u x 0 1\nA r x 1\nB r x 1'))!;
+    const ended = (outcome: 'declined' | 'unknown') =>
+      convergenceOfReads(records.map((one, at) => (at === 0 ? { ...one, outcome } : one))).verdict;
+    expect([ended('declined'), ended('unknown')]).toEqual(['ok', 'unknown']);
+  });
+});
+
+test('a staleness proof names the oldest write that the read missed', () => {
+  const { records } = imported(litmus('A w x 1\nA w x 2\nA w x 3\nA w x 4\nB r x 2'))!;
+  expect(proofOfLag(records, 4)).toMatchObject({ operations: [1, 2, 4], blame: 4 });
+  const { records: first } = imported(litmus('A w x 1\nA w x 2\nB r x 1'))!;
+  expect(proofOfLag(first, 2)).toMatchObject({ operations: [0, 1, 2], support: [{}, {}] });
+  // Writes to other keys, failed writes and reads are ignored.
+  const others = imported(litmus('A w y 1\nA w x 2\nA r x 2\nA w x 3\nB r x 0'))!.records;
+  const refused = others.map((one, at) =>
+    at === 1 ? { ...one, outcome: 'failed' as const } : one,
+  );
+  expect(proofOfLag(refused, 4)).toMatchObject({ operations: [3, 4], support: [] });
+});
+
+test('bounded staleness accepts a read exactly at the k and t bounds, and rejects one beyond', () => {
+  const { records } = imported(litmus('A w x 1\nA w x 2\nB r x 0'))!;
+  const lookup = (id: number) => records.find((record) => record.id === id);
+  const first = (k: number, t: number) => recencyOf(eventsOf(records), lookup, { k, t }).first;
+  // The read is two writes behind; the first was acknowledged three events earlier.
+  expect([first(2, 3), first(1, 3), first(2, 2)]).toEqual([null, records[2]!.id, records[2]!.id]);
+});
+
+describe('initial values', () => {
+  test('an object gives the initial value of each key', () => {
+    const reads = [
+      ...did(0, 'read', 1, 'x'),
+      ...did(0, 'read', 2, 'y'),
+      ...did(0, 'read', null, 'z'),
+    ];
+    const { linearizable, of } = judged({ x: 1, y: 2 }, reads);
+    expect([linearizable, of('sequential')]).toEqual(['ok', 'ok']);
+    expect(judged({ x: 1, y: 2 }, did(0, 'read', 2, 'x')).linearizable).toBe('violated');
+  });
+
+  test('in a history without keys, an object is an ordinary initial value', () => {
+    const right = modelReportOfRecorded(
+      {
+        id: 'table',
+        model: 'register',
+        init: { a: 1 },
+        events: [
+          { process: 0, type: 'invoke', f: 'read', value: null, key: null },
+          { process: 0, type: 'ok', f: 'read', value: { a: 1 }, key: null },
+        ],
+      },
+      null,
+    );
+    expect(right!.rungs['causal-convergence'].verdict).toBe('ok');
+  });
+});

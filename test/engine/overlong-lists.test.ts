@@ -1,0 +1,16 @@
+/** A list far over every limit is rejected before full parsing, with its own limit and line. */
+import { expect, test } from 'vitest';
+import { LIMITS, mumbai } from '../../src/engine/index.ts';
+import { overlongList } from '../../src/scenario-io/overlong.ts';
+import { readRunFile } from '../../src/scenario-io/run-file.ts';
+
+const withSites = (length: number): string =>
+  JSON.stringify({ ...mumbai, sites: Array.from({ length }, () => mumbai.sites[0]) }, null, 1);
+
+test('the early rejection of a huge list equals the validation error for one just over its limit', () => {
+  const quick = overlongList(withSites(5000));
+  expect(quick).toMatchObject({ path: 'sites', parameters: { limit: LIMITS.sites } });
+  expect(overlongList(withSites(LIMITS.sites + 1))).toBeNull();
+  for (const length of [LIMITS.sites + 1, 5000])
+    expect(readRunFile(withSites(length))).toMatchObject({ ok: false, problem: quick });
+});

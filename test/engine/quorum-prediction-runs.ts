@@ -1,0 +1,148 @@
+/** Scenarios, settings and runs for checking the quorum panel's predictions against the simulation. */
+import { createSimulation } from '../../src/engine/scenario/create.ts';
+import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
+import type {
+  ClientSettings,
+  ConsistencyLevelName,
+  NamedCut,
+  Scenario,
+  Site,
+} from '../../src/engine/scenario/types.ts';
+import { ENGINE_REVISION } from '../../src/engine/scenario/types.ts';
+
+const MS = 1000;
+/** By this time every replica has missed enough heartbeats to suspect the other side. */
+const NOTICED = 500 * MS;
+const PAYING = 600 * MS;
+const END = 900 * MS;
+
+export const LEVELS = [
+  'ONE',
+  'TWO',
+  'THREE',
+  'QUORUM',
+  'ALL',
+  'LOCAL_ONE',
+  'LOCAL_QUORUM',
+  'EACH_QUORUM',
+] as const satisfies ConsistencyLevelName[];
+
+export interface Setting {
+  readonly read: ConsistencyLevelName | number;
+  readonly write: ConsistencyLevelName | number;
+  readonly quorum: 'strict' | 'sloppy';
+}
+
+/** Returns every combination of read level, write level (1 to n, or named) and strict or sloppy quorum. */
+export function allSettings(n: number): Setting[] {
+  const asks = [...Array.from({ length: n }, (_, i) => i + 1), ...LEVELS];
+  return asks.flatMap((write) =>
+    asks.flatMap((read) =>
+      (['strict', 'sloppy'] as const).map((quorum) => ({ read, write, quorum })),
+    ),
+  );
+}
+
+/** Returns a client at `host`. Each host gets one, so that every coordinator is tested. */
+function phoneAt(host: string): ClientSettings {
+  return {
+    id: `at-${host}`,
+    site: host,
+    service: 'main',
+    host,
+    access: { kind: 'constant', micros: MS },
+    deadline: 300 * MS,
+    key: 'wallet',
+  };
+}
+
+function topologyOf(name: string, sites: Site[], n: number): Scenario {
+  const here = new Set(sites.map(({ id }) => id));
+  const hosts = sites.map(({ id }) => id);
+  const fibres = mumbai.fibres.filter(({ a, b }) => here.has(a) && here.has(b));
+  const alone = (host: string): NamedCut => ({
+    id: `${host}-alone`,
+    fibres: fibres.filter(({ a, b }) => a === host || b === host).map(({ id }) => id),
+    groups: [{ name: host, hosts: [host] }],
+  });
+  return {
+    ...mumbai,
+    name,
+    sites,
+    fibres,
+    hosts: hosts.map((id) => ({ id, site: id })),
+    services: {
+      main: { mode: 'tunable', hosts, initial: { wallet: 600 }, dynamo: { n } },
+    },
+    clients: hosts.map(phoneAt),
+    cuts: hosts.length === mumbai.hosts.length ? mumbai.cuts : hosts.map(alone),
+  };
+}
+
+const SOUTH = ['nariman-point', 'worli'];
+const TWO_REGIONS = mumbai.sites.map((site) => ({
+  ...site,
+  region: SOUTH.includes(site.id) ? 'south' : 'north',
+}));
+const THREE_PLACES = mumbai.sites.filter(({ id }) =>
+  ['nariman-point', 'bkc', 'vashi'].includes(id),
+);
+
+/** Topologies: N = 1 to 5 on five sites (spare hosts serve as sloppy fallbacks), three sites, and two regions. */
+export const QUORUM_TOPOLOGIES: readonly (readonly [name: string, stage: Scenario, n: number])[] = [
+  ['a copy at each of five places', topologyOf('five', mumbai.sites, 5), 5],
+  ['three copies on five places', topologyOf('three-of-five', mumbai.sites, 3), 3],
+  ['a copy at each of three places', topologyOf('three', THREE_PLACES, 3), 3],
+  ['five copies in two regions', topologyOf('two-regions', TWO_REGIONS, 5), 5],
+  ['one copy on five places', topologyOf('one-of-five', mumbai.sites, 1), 1],
+  ['two copies on five places', topologyOf('two-of-five', mumbai.sites, 2), 2],
+  ['four copies on five places', topologyOf('four-of-five', mumbai.sites, 4), 4],
+];
+
+export function withQuorums(topology: Scenario, setting: Setting): Scenario {
+  const main = { ...topology.services['main']!, ...setting };
+  return { ...topology, services: { main } };
+}
+
+/** The outcomes of a read and a payment at one host, after the partition has been detected. */
+export interface HostOutcomes {
+  readonly check: string;
+  readonly pay: string;
+}
+
+export function outcomesUnderCut(topology: Scenario, cut: NamedCut): Map<string, HostOutcomes> {
+  const ask = (at: number, act: 'check' | 'pay') =>
+    topology.clients.map(({ id }) => ({
+      kind: 'invoke' as const,
+      at,
+      client: id,
+      act:
+        act === 'check'
+          ? { kind: act, key: 'wallet' }
+          : { kind: 'change' as const, key: 'wallet', change: { kind: act, amount: 1 } },
+    }));
+  const simulation = createSimulation(
+    {
+      scenario: topology,
+      settings: [],
+      seed: 1,
+      interventions: [
+        { kind: 'cut', at: 1, fibres: cut.fibres },
+        ...ask(NOTICED, 'check'),
+        ...ask(PAYING, 'pay'),
+      ],
+      engineRevision: ENGINE_REVISION,
+    },
+    { measured: false },
+  );
+  simulation.runUntil(END);
+  const outcomes = new Map<string, HostOutcomes>();
+  for (const [client, { host }] of topology.clients.entries()) {
+    const of = (f: 'read' | 'update'): string => {
+      const record = simulation.history.find((each) => each.client === client && each.op.f === f);
+      return record?.outcome === 'failed' ? `failed: ${record.why}` : String(record?.outcome);
+    };
+    outcomes.set(host, { check: of('read'), pay: of('update') });
+  }
+  return outcomes;
+}

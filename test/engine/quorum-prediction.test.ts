@@ -1,0 +1,61 @@
+/**
+ * Checks the quorum panel's predictions of who can read and write against simulated runs: for 1 to 5 replicas,
+ * every R, W and level, strict and sloppy, under every named cut.
+ */
+import { describe, expect, test } from 'vitest';
+import { quorumAnalysisOf } from '../../src/engine/scenario/quorum-analysis.ts';
+import type { Scenario } from '../../src/engine/scenario/types.ts';
+import {
+  QUORUM_TOPOLOGIES,
+  allSettings,
+  withQuorums,
+  outcomesUnderCut,
+} from './quorum-prediction-runs.ts';
+import type { HostOutcomes } from './quorum-prediction-runs.ts';
+
+/** `npm run prove` tests every setting; otherwise every seventh, with a different offset for each cut. */
+const STEP = process.env['PROVE'] ? 1 : 7;
+
+const answered = (can: boolean): string => (can ? 'ok' : 'failed: no-quorum');
+
+/** Returns the outcomes that the quorum panel predicts at each host under one cut. */
+function predicted(topology: Scenario, cut: string): Map<string, HostOutcomes> {
+  const { cuts } = quorumAnalysisOf(topology, 'main', 'wallet');
+  const parts = cuts.find(({ id }) => id === cut)!.sides.flatMap((side) => side.parts);
+  return new Map(
+    parts.flatMap(({ hosts, powers }) =>
+      hosts.map((host): [string, HostOutcomes] => [
+        host,
+        // A payment reads before it writes.
+        { check: answered(powers.read), pay: answered(powers.read && powers.write) },
+      ]),
+    ),
+  );
+}
+
+describe.each(QUORUM_TOPOLOGIES)('quorum predictions with %s', (_, topology, n) => {
+  test.each(topology.cuts.map((cut, at) => [cut.id, cut, at] as const))(
+    'match the simulated outcomes under the cut %s',
+    (_name, cut, at) => {
+      const wrong: unknown[] = [];
+      let kinds = new Set<string>();
+      const settings = allSettings(n).filter((_setting, index) => (index + at) % STEP === 0);
+      for (const setting of settings) {
+        const scenario = withQuorums(topology, setting);
+        const outcomes = outcomesUnderCut(scenario, cut);
+        const facts = predicted(scenario, cut.id);
+        expect(facts.size).toBe(scenario.hosts.length);
+        for (const [host, outcome] of outcomes) {
+          const fact = facts.get(host);
+          if (fact?.check !== outcome.check || fact.pay !== outcome.pay) {
+            wrong.push({ setting, host, fact, outcome });
+          }
+          kinds = kinds.add(`${outcome.check} ${outcome.pay}`);
+        }
+      }
+      expect(wrong).toEqual([]);
+      // Guards against a vacuous test in which every setting gives the same outcome.
+      expect(kinds.size).toBeGreaterThan(1);
+    },
+  );
+});

@@ -1,0 +1,55 @@
+/** Validation of user-entered names for sites, hosts and clients. */
+import { expect, test } from 'vitest';
+import { builtIn, createSimulation, nameProblem, parseScenario } from '../../src/engine/index.ts';
+import { decodeLink, encodeLink } from '../../src/share/link.ts';
+import { problemsOf, runOfDraft } from '../../src/store/editor/draft.ts';
+import { withName } from '../../src/store/editor/names.ts';
+
+test.each(['Head Office', 'मुंबई सेंट्रल', 'Café 2', 'bkc', 'worli-2_a', 'क्\u200dष'])(
+  'accepts the name %s',
+  (text) => expect(nameProblem(text, 'id')).toBeNull(),
+);
+
+test.each([
+  '',
+  ' x',
+  'x ',
+  'a  b',
+  '-a',
+  'a.b',
+  'a+b',
+  'a\nb',
+  'a\u202eb',
+  '<b>',
+  '=1',
+  'x'.repeat(41),
+])('rejects the name %j', (text) => expect(nameProblem(text, 'id')).not.toBeNull());
+
+test('a scenario with Unicode and spaces in its names has the same trace hash and can be shared', () => {
+  const mumbai = builtIn('mumbai')!;
+  const named = [
+    [{ what: 'site', id: 'bkc' }, 'Head Office'],
+    [{ what: 'site', id: 'worli' }, 'वर्ली नाका'],
+    [{ what: 'client', id: 'asha' }, 'Asha Rao'],
+  ] as const;
+  const scenario = named.reduce((draft, [thing, to]) => withName(draft, thing, to), mumbai);
+  expect(problemsOf(scenario)).toEqual([]);
+  expect(scenario.hosts.map(({ id }) => id)).toContain('Head Office');
+  expect(parseScenario(JSON.parse(JSON.stringify(scenario)))).toEqual({
+    ok: true,
+    value: scenario,
+  });
+  const run = {
+    ...runOfDraft(scenario),
+    settings: [{ path: 'hosts.Head Office.queue', value: 8 }],
+  };
+  const encoded = encodeLink({ run, playhead: 0 });
+  if (!encoded.ok) throw new Error('no link');
+  expect(decodeLink(encoded.value)).toMatchObject({ ok: true, value: { run } });
+  const hashes = [runOfDraft(scenario), runOfDraft(mumbai)].map((each) => {
+    const simulation = createSimulation(each);
+    simulation.runUntil(5_000_000);
+    return simulation.traceHash();
+  });
+  expect(hashes[0]).toBe(hashes[1]);
+});

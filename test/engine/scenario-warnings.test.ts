@@ -1,0 +1,136 @@
+/** Warnings about valid but probably unintended scenario values. No built-in scenario triggers one. */
+import { readFileSync, readdirSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { BUILT_IN, builtIn, writtenScenario } from '../../src/engine/index.ts';
+import type { Scenario } from '../../src/engine/index.ts';
+import { scenarioWarnings } from '../../src/scenario-io/warnings.ts';
+import { readRunFile } from '../../src/scenario-io/run-file.ts';
+import { citiesDraft, smallDraft } from '../../src/store/editor/draft.ts';
+import { loadProblems } from '../../src/i18n/load-problems.ts';
+import { fileWarningText } from '../../src/i18n/problems.ts';
+import { RICH } from '../links/rich.ts';
+
+const FOLDER = new URL('../paper/scenarios/', import.meta.url);
+const published = readdirSync(FOLDER).map((name): Scenario => {
+  const read = readRunFile(readFileSync(new URL(name, FOLDER), 'utf8'));
+  const written = read.ok && writtenScenario(read.file.run);
+  if (!written || !written.ok) throw new Error(name);
+  return written.value;
+});
+
+test.each(
+  [...BUILT_IN, RICH, smallDraft(), citiesDraft(), ...published].map(
+    (each) => [each.name, each] as const,
+  ),
+)('%s triggers no warning', (_, scenario) => {
+  expect(scenarioWarnings(scenario)).toEqual([]);
+});
+
+/** The three-city template under Raft, with one change. */
+const cities = (change: (draft: Scenario) => void): Scenario => {
+  const draft = citiesDraft();
+  draft.services['main']!.mode = 'cp';
+  change(draft);
+  return draft;
+};
+const constant = (micros: number) => ({ kind: 'constant' as const, micros });
+
+test('warns about a faster-than-light link and suggests the intended latency', async () => {
+  const slipped = cities(({ fibres }) => (fibres[0]!.latency = constant(15)));
+  const [doubt, ...others] = scenarioWarnings(slipped);
+  expect(others).toEqual([]);
+  expect(doubt).toMatchObject({ kind: 'too-fast', path: 'fibres.0.latency.micros' });
+  expect(fileWarningText(await loadProblems('en'), doubt!)).toMatch(
+    /^mumbai–delhi, 1,1\d\d.km, takes at least 5\.6.ms one way in fibre; is it 15.ms\?$/,
+  );
+});
+
+test.each([
+  [
+    'fibres.1.latency.min',
+    (s: Scenario) => (s.fibres[1]!.latency = { kind: 'uniform', min: 12, max: 9000 }),
+  ],
+  [
+    'fibres.1.latency.mean',
+    (s: Scenario) => (s.fibres[1]!.latency = { kind: 'exponential', mean: 12 }),
+  ],
+  [
+    'fibres.1.reverse.scale',
+    (s: Scenario) => (s.fibres[1]!.reverse = { kind: 'pareto', scale: 12, alpha: 2 }),
+  ],
+  [
+    'fibres.1.classes.copy.micros',
+    (s: Scenario) => (s.fibres[1]!.classes = { copy: constant(12) }),
+  ],
+  [
+    'fibres.1.latency.parts.1.of.micros',
+    (s: Scenario) =>
+      (s.fibres[1]!.latency = {
+        kind: 'mixture',
+        parts: [20_000, 20].map((micros) => ({ weight: 1, of: constant(micros) })),
+      }),
+  ],
+  [
+    'paths.0.latency.micros',
+    (s: Scenario) => (s.paths = [{ from: 'mumbai', to: 'delhi', latency: constant(12) }]),
+  ],
+  ['clients.0.deadline', (s: Scenario) => (s.clients[0]!.deadline = 1000)],
+  ['crowd.deadline', (s: Scenario) => (s.crowd!.deadline = 1000)],
+  [
+    'services.main.raft.electionTimeoutMax',
+    (s: Scenario) =>
+      (s.services['main']!.raft = { electionTimeoutMin: 1500, electionTimeoutMax: 3000 }),
+  ],
+  ['duration', (s: Scenario) => (s.duration = 60)],
+  [
+    'sites.1.lat',
+    ({ sites }: Scenario) => {
+      const { lon, lat, ...delhi } = sites[1]!;
+      sites[1] = { ...delhi, lon: lat, lat: lon };
+    },
+  ],
+  [
+    'timeline.1.at',
+    ({ crowd, fibres, timeline }: Scenario) => {
+      Object.assign(crowd!, { size: 10, start: 2_000_000 });
+      timeline.push(
+        { kind: 'cut', at: 10_000, fibres: [fibres[0]!.id] },
+        { kind: 'heal', at: 15_000, fibres: [fibres[0]!.id] },
+      );
+    },
+  ],
+  ['timeline.0.at', (s: Scenario) => (s.timeline = [{ kind: 'crash', at: 20, host: 'delhi' }])],
+  [
+    'timeline.1.at',
+    ({ fibres, timeline }: Scenario) =>
+      timeline.push(
+        { kind: 'cut', at: 9_000_000, fibres: [fibres[0]!.id] },
+        { kind: 'heal', at: 5_000_000, fibres: [fibres[0]!.id] },
+      ),
+  ],
+])('warns about an implausible %s', (path, change) => {
+  expect(scenarioWarnings(cities(change)).map((doubt) => doubt.path)).toEqual([path]);
+});
+
+test('the speed-of-light check accounts for remoteExtra and site-pair latencies', () => {
+  const regions = cities((draft) => {
+    draft.fibres[0]!.latency = constant(15);
+    draft.sites.forEach((site) => (site.region = site.id));
+    draft.remoteExtra = 20_000;
+  });
+  expect(scenarioWarnings(regions)).toEqual([]);
+  const own = cities((draft) => {
+    draft.fibres[0]!.latency = constant(15);
+    const { a: from, b: to } = draft.fibres[0]!;
+    draft.paths = [{ from, to, latency: constant(15_000) }];
+  });
+  expect(scenarioWarnings(own)).toEqual([]);
+});
+
+test('computes the distance and minimum fibre latency between antipodal sites', () => {
+  const far = structuredClone(builtIn('mumbai')!);
+  Object.assign(far.sites[0]!, { lon: 0, lat: 0 });
+  Object.assign(far.sites[1]!, { lon: 180, lat: 0 });
+  const [doubt] = scenarioWarnings(far);
+  expect(doubt!.parameters).toMatchObject({ km: 20_015, least: 98_014 });
+});

@@ -1,0 +1,144 @@
+/** The offline linearizability search: step budgets, incremental runs and multiple objects. */
+import { expect, test } from 'vitest';
+import { judgeLinearizable, LinearizabilityJudge } from '../../src/engine/index.ts';
+import type { RecordedEvent, RecordedHistory } from '../../src/engine/index.ts';
+import { litmus } from '../property/litmus.ts';
+import { recordedFrom } from '../property/random-histories.ts';
+
+/** Returns an operation's invoke and ok events. */
+function whole(process: number, f: string, asked: unknown, answered: unknown, key: string) {
+  return [
+    { process, type: 'invoke', f, value: asked, key },
+    { process, type: 'ok', f, value: answered, key },
+  ] satisfies RecordedEvent[];
+}
+
+/**
+ * A history that needs an exhaustive search: twelve concurrent enqueues with one repeated value (which rules out
+ * the fast path), then another value dequeued twice.
+ */
+function hopeless(key: string): RecordedEvent[] {
+  const put = Array.from({ length: 12 }, (_, at) =>
+    whole(100 + at, 'enqueue', at % 11, at % 11, key),
+  );
+  const taken = [...Array.from({ length: 11 }, (_, at) => at), 1];
+  return [
+    ...put.map(([invoke]) => invoke!),
+    ...put.map(([, ok]) => ok!),
+    ...taken.flatMap((at) => whole(99, 'dequeue', null, at, key)),
+  ];
+}
+
+const queues = (events: readonly RecordedEvent[]): RecordedHistory => {
+  return { id: 'queues', model: 'queue', init: [], events };
+};
+
+test('an exhausted step budget gives the verdict unknown', () => {
+  const judged = judgeLinearizable(queues(hopeless('a')), { maxSteps: 1000 });
+  expect(judged).toMatchObject({ verdict: 'unknown', firstBad: null, witness: null });
+  expect(judged.steps).toBeLessThanOrEqual(1100);
+});
+
+test('the step budget also stops a search that mostly revisits known configurations', () => {
+  const add = (process: number): RecordedEvent => {
+    return { process, type: 'invoke', f: 'add', value: process, key: null };
+  };
+  const adds = Array.from({ length: 22 }, (_, at) => add(at + 1));
+  const events = [
+    ...adds,
+    ...whole(99, 'read', null, 0.5, 'a').map((of) => ({ ...of, key: null })),
+  ];
+  const counter: RecordedHistory = { id: 'counter', model: 'counter', init: 0, events };
+  const judged = judgeLinearizable(counter, { maxSteps: 20_000, explained: false });
+  expect(judged.verdict).toBe('unknown');
+});
+
+test('an intractable object does not hide a violation in another object', () => {
+  const wrong = whole(1, 'dequeue', null, 7, 'b');
+  const events = [...whole(2, 'dequeue', null, null, 'a'), ...wrong, ...hopeless('a')];
+  const judged = judgeLinearizable(queues(events), { maxSteps: 10_000 });
+  // Object 'a' is easy up to this violation, so the first bad event is exact.
+  expect(judged).toMatchObject({ verdict: 'violated', firstBad: 3 });
+  expect(judged.witness!.operations).toEqual([1]);
+});
+
+test('with two violating objects, the earlier violation is reported', () => {
+  const [early, late] = [whole(1, 'dequeue', null, 7, 'b'), whole(1, 'dequeue', null, 7, 'a')];
+  const events = [...whole(2, 'dequeue', null, null, 'a'), ...early, ...late];
+  expect(judgeLinearizable(queues(events))).toMatchObject({ verdict: 'violated', firstBad: 3 });
+  // The same holds for violations one event apart, whichever object is searched first.
+  const [call, end] = late;
+  const [earlyCall, earlyEnd] = whole(3, 'dequeue', null, 7, 'b');
+  for (const calls of [
+    [call!, earlyCall!],
+    [earlyCall!, call!],
+  ]) {
+    for (const ends of [
+      [end!, earlyEnd!],
+      [earlyEnd!, end!],
+    ]) {
+      expect(judgeLinearizable(queues([...calls, ...ends])).firstBad).toBe(2);
+    }
+  }
+});
+
+test('no witness is computed for thousands of interdependent operations', () => {
+  const put = Array.from({ length: 3000 }, (_, at) => whole(1, 'enqueue', at, at, 'a'));
+  const judged = judgeLinearizable(queues([...put.flat(), ...whole(1, 'dequeue', null, -1, 'a')]));
+  expect(judged).toMatchObject({ verdict: 'violated', firstBad: 6001, witness: null });
+});
+
+test('a witness includes the operations whose values were read', () => {
+  const proofOf = (history: RecordedHistory) => judgeLinearizable(history).witness?.operations;
+  expect(proofOf(litmus('A w x 1\nB w x 2\nC r x 1'))).toEqual([0, 1, 2]);
+  const [put, append] = ['enqueue', 'append'].map((f) =>
+    [1, 2].flatMap((each) => whole(1, f, `${each}`, `${each}`, 'a')),
+  );
+  expect(proofOf(queues([...put!, ...whole(2, 'dequeue', null, '2', 'a')]))).toEqual([0, 1, 2]);
+  const events = [...append!, ...whole(2, 'get', null, '21', 'a')];
+  expect(proofOf({ id: 'texts', model: 'kv-append', init: '', events })).toEqual([0, 1, 2]);
+});
+
+test('the witness of a stale get suggests the value with the missing append', () => {
+  const asked = [...whole(1, 'append', 'a', 'a', 'k'), ...whole(1, 'append', 'b', 'b', 'k')];
+  const events = [...asked, ...whole(2, 'get', null, 'a', 'k')];
+  const judged = judgeLinearizable({ id: 'texts', model: 'kv-append', init: '', events });
+  expect(judged.witness).toMatchObject({ blame: 2, fine: ['ab'] });
+});
+
+test('each run() call stays close to its step limit', () => {
+  const judge = new LinearizabilityJudge(queues(hopeless('a')));
+  for (let slices = 1; slices <= 40; slices++) {
+    expect(judge.run(100)).toBe(false);
+    expect(judge.judgement.steps).toBeLessThan(200 * slices);
+  }
+});
+
+test('an empty history is linearizable', () => {
+  const judge = new LinearizabilityJudge(queues([]));
+  expect([judge.run(1), judge.judgement.verdict, judge.share]).toEqual([true, 'ok', 1]);
+});
+
+test('an incremental search gives the same result, with monotonic progress', () => {
+  let sliced = 0;
+  const shares = new Set<number>();
+  for (let seed = 1; seed <= 60; seed++) {
+    const numbers = Array.from(
+      { length: 900 },
+      (_, at) => (seed * 7919 * (at + 1) * (at + 3)) % 1_000_003,
+    );
+    const history = recordedFrom('cas-strict', numbers, { processes: 6, operations: 60, lies: 1 });
+    const judge = new LinearizabilityJudge(history);
+    let share = 0;
+    while (!judge.run(5)) {
+      sliced++;
+      expect(judge.share).toBeGreaterThanOrEqual(share);
+      shares.add(judge.share);
+      ({ share } = judge);
+    }
+    expect(judge.judgement).toEqual(judgeLinearizable(history));
+    if (judge.judgement.verdict === 'ok') expect(judge.share).toBe(1);
+  }
+  expect(sliced).toBeGreaterThan(100);
+  expect(shares.size).toBeGreaterThan(10);
+});

@@ -1,0 +1,28 @@
+/** The linearizability search's cache of visited configurations. */
+import { expect, test } from 'vitest';
+import { Configurations } from '../../src/engine/checker/search/configurations.ts';
+
+test('the cache retains every configuration and counts its comparisons', () => {
+  const known = new Configurations();
+  const all = Array.from({ length: 1000 }, (_, at) => [at % 7, at]);
+  for (const each of all) expect(known.add(each, [1, 1])).toBe(true);
+  const before = known.compared;
+  for (const each of all) expect(known.add(each, [1, 1])).toBe(false);
+  expect(known.compared).toBeGreaterThanOrEqual(before + all.length);
+});
+
+test('a configuration is new only if it spent less of some resource than the cached ones', () => {
+  const known = new Configurations();
+  expect(known.add([5, 3], [1, 2])).toBe(true);
+  expect(known.add([5, 3], [1, 3])).toBe(false);
+  expect(known.add([5, 3], [2, 1])).toBe(true);
+  expect(known.add([5, 3], [1, 1])).toBe(true);
+});
+
+test('configurations with colliding hashes are distinguished', () => {
+  const known = new Configurations();
+  expect(known.add([0, 0], [])).toBe(true);
+  // Chosen to collide with [0, 0]; update it if the hash function changes.
+  expect(known.add([1, -423013408], [])).toBe(true);
+  expect(known.compared).toBe(1);
+});

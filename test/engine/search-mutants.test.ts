@@ -1,0 +1,206 @@
+/**
+ * Faulty checkers, simulated by distorting the real checker's input. Each must give the wrong verdict on a pinned
+ * history where the real checker gives the right one.
+ */
+import { describe, expect, test } from 'vitest';
+import { judgeLinearizable, operationsOf } from '../../src/engine/index.ts';
+import type { RecordedEvent, RecordedHistory, RecordedModel } from '../../src/engine/index.ts';
+
+type Row = readonly [process: number, type: RecordedEvent['type'], f: string, value: unknown];
+type Events = readonly RecordedEvent[];
+
+const history = (model: RecordedModel, init: unknown, rows: readonly Row[]): RecordedHistory => ({
+  id: 'pinned',
+  model,
+  init,
+  events: rows.map(([process, type, f, value]) => ({ process, type, f, value, key: null })),
+});
+const holds = (input: RecordedHistory): boolean => judgeLinearizable(input).verdict === 'ok';
+const mangled =
+  (mangle: (events: Events) => Events) =>
+  (input: RecordedHistory): boolean =>
+    holds({ ...input, events: mangle(input.events) });
+
+/** Swaps each completion with the next or previous event, if that is another client's invocation. */
+function shifted(events: Events, by: 1 | -1): Events {
+  const after = [...events];
+  events.forEach((event, at) => {
+    const other = events[at + by];
+    if (event.type !== 'ok' || other?.type !== 'invoke' || other.process === event.process) return;
+    [after[at], after[at + by]] = [other, event];
+  });
+  return after;
+}
+
+/** Projects transactions onto one key, as if keys were independent objects. */
+function ofKey(events: Events, key: string): Events {
+  return events.map((event) => {
+    const steps = event.value as readonly (readonly unknown[])[];
+    return { ...event, value: steps.filter(([, name]) => name === key) };
+  });
+}
+
+interface Mutant {
+  /** The faulty checker's verdict: true for linearizable. */
+  readonly says: (input: RecordedHistory) => boolean;
+  /** The history that exposes the fault; `truth` is its correct verdict. */
+  readonly caughtBy: RecordedHistory;
+  readonly truth: boolean;
+}
+
+const MUTANTS: Readonly<Record<string, Mutant>> = {
+  'drops operations of unknown outcome': {
+    says: mangled((events) => {
+      const retained = new Set(
+        operationsOf(events)
+          .filter(({ type }) => type !== 'info')
+          .flatMap(({ call, end }) => [call, end]),
+      );
+      return events.filter((_, at) => retained.has(at));
+    }),
+    caughtBy: history('register', 0, [
+      [1, 'invoke', 'write', 1],
+      [1, 'info', 'write', 1],
+      [2, 'invoke', 'read', null],
+      [2, 'ok', 'read', 1],
+    ]),
+    truth: true,
+  },
+  'takes unknown for done': {
+    says: mangled((events) =>
+      events.map((event) => (event.type === 'info' ? { ...event, type: 'ok' } : event)),
+    ),
+    caughtBy: history('register', 0, [
+      [1, 'invoke', 'write', 1],
+      [1, 'info', 'write', 1],
+      [2, 'invoke', 'read', null],
+      [2, 'ok', 'read', 0],
+    ]),
+    truth: true,
+  },
+  'takes failed for unknown': {
+    says: mangled((events) =>
+      events.map((event) => (event.type === 'fail' ? { ...event, type: 'info' } : event)),
+    ),
+    caughtBy: history('cas-jepsen', 0, [
+      [1, 'invoke', 'cas', [0, 1]],
+      [1, 'fail', 'cas', [0, 1]],
+      [2, 'invoke', 'read', null],
+      [2, 'ok', 'read', 1],
+    ]),
+    truth: false,
+  },
+  'ends operations one event late': {
+    says: mangled((events) => shifted(events, 1)),
+    caughtBy: history('register', 0, [
+      [1, 'invoke', 'write', 1],
+      [1, 'ok', 'write', 1],
+      [2, 'invoke', 'read', null],
+      [2, 'ok', 'read', 0],
+    ]),
+    truth: false,
+  },
+  'ends operations one event early': {
+    says: mangled((events) => shifted(events, -1)),
+    caughtBy: history('register', 0, [
+      [1, 'invoke', 'write', 1],
+      [2, 'invoke', 'read', null],
+      [1, 'ok', 'write', 1],
+      [2, 'ok', 'read', 0],
+    ]),
+    truth: true,
+  },
+  'ignores the initial value': {
+    says: (input) => {
+      const { answered } = operationsOf(input.events).find(
+        ({ f, type }) => f === 'read' && type === 'ok',
+      )!;
+      return holds({ ...input, init: answered });
+    },
+    caughtBy: history('register', 0, [
+      [1, 'invoke', 'read', null],
+      [1, 'ok', 'read', 7],
+    ]),
+    truth: false,
+  },
+  'ignores a failed cas': {
+    says: mangled((events) => {
+      const failed = operationsOf(events).filter(({ type }) => type === 'fail');
+      const left = new Set(failed.flatMap(({ call, end }) => [call, end]));
+      return events.filter((_, at) => !left.has(at));
+    }),
+    caughtBy: history('cas-strict', null, [
+      [1, 'invoke', 'write', 1],
+      [1, 'ok', 'write', 1],
+      [2, 'invoke', 'cas', [1, 2]],
+      [2, 'fail', 'cas', [1, 2]],
+    ]),
+    truth: false,
+  },
+  'judges each key of a transaction alone': {
+    says: (input) =>
+      ['x', 'y'].every((key) => holds({ ...input, events: ofKey(input.events, key) })),
+    caughtBy: history('multi-register', { x: 0, y: 0 }, [
+      [
+        1,
+        'invoke',
+        'txn',
+        [
+          ['write', 'x', 1],
+          ['write', 'y', 1],
+        ],
+      ],
+      [
+        2,
+        'invoke',
+        'txn',
+        [
+          ['read', 'x', null],
+          ['read', 'y', null],
+        ],
+      ],
+      [
+        2,
+        'ok',
+        'txn',
+        [
+          ['read', 'x', 1],
+          ['read', 'y', 0],
+        ],
+      ],
+      [
+        1,
+        'ok',
+        'txn',
+        [
+          ['write', 'x', 1],
+          ['write', 'y', 1],
+        ],
+      ],
+    ]),
+    truth: false,
+  },
+  'forgets that a payment saw what it changed': {
+    says: mangled((events) =>
+      events.map((event) => {
+        if (event.f !== 'update') return event;
+        const made = event.type === 'ok' ? (event.value as readonly unknown[])[1] : event.value;
+        return { ...event, f: 'write', value: made };
+      }),
+    ),
+    caughtBy: history('update-register', 0, [
+      [1, 'invoke', 'update', 1],
+      [2, 'invoke', 'update', 2],
+      [1, 'ok', 'update', [0, 1]],
+      [2, 'ok', 'update', [0, 2]],
+    ]),
+    truth: false,
+  },
+};
+
+describe('a pinned history exposes a checker that', () => {
+  test.each(Object.entries(MUTANTS))('%s', (_, { says, caughtBy, truth }) => {
+    expect(holds(caughtBy)).toBe(truth);
+    expect(says(caughtBy)).toBe(!truth);
+  });
+});

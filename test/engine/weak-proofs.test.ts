@@ -1,0 +1,201 @@
+/** The proofs reported for violations of linearizability and of the weaker models. */
+import { expect, test } from 'vitest';
+import { imported } from '../../src/engine/checker/imported.ts';
+import { WeakModels } from '../../src/engine/checker/weak/models.ts';
+import { transactionsOfRecords } from '../../src/engine/checker/weak/of-records.ts';
+import {
+  judgeTransactions,
+  modelReportOf,
+  modelReportOfRecorded,
+  transactionsOf,
+} from '../../src/engine/index.ts';
+import type { ConsistencyModel, ModelProof, RecordedHistory } from '../../src/engine/index.ts';
+import { asciiHistory } from '../property/ascii-histories.ts';
+import { litmus } from '../property/litmus.ts';
+
+type Edge = ModelProof['cycle'][number];
+
+/** Formats a proof edge. Operation -1 stands for the initial value. */
+const describeEdge = ({ from, to, why, reader, replaced }: Edge): string =>
+  `${from} before ${to}: ${why}` +
+  (reader === undefined ? '' : `, yet ${reader} read ${to}`) +
+  (replaced === undefined ? '' : `, while ${replaced} was there`);
+
+const CASES: readonly (readonly [
+  name: string,
+  history: RecordedHistory,
+  model: ConsistencyModel,
+  blame: number,
+  cycle: readonly string[],
+  support: readonly string[],
+])[] = [
+  [
+    'two payments, each made from the other',
+    asciiHistory('update-register', 0, '[---] update 2 → [3, 2]\n [---] update 3 → [2, 3]'),
+    'causal',
+    1,
+    ['1 before 0: reads-from', '0 before 1: reads-from'],
+    [],
+  ],
+  [
+    'two payments from one version',
+    asciiHistory(
+      'update-register',
+      0,
+      `
+      []       write 1
+        [---]  update 2 → [1, 2]
+         [---] update 3 → [1, 3]`,
+    ),
+    'linearizable',
+    2,
+    ['1 before 2: overwrite, while 0 was there', '2 before 1: overwrite, while 0 was there'],
+    ['0 before 2: reads-from', '0 before 1: reads-from'],
+  ],
+  [
+    'the same, one of them by whoever had made that version',
+    litmus('A w x 1\nA u x 1 2\nB u x 1 3'),
+    'sequential',
+    2,
+    ['1 before 2: overwrite, while 0 was there', '2 before 1: overwrite, while 0 was there'],
+    ['0 before 2: reads-from', '0 before 1: reads-from'],
+  ],
+  [
+    'the old value after a payment was confirmed',
+    litmus('A u x 0 1\nB r x 0'),
+    'linearizable',
+    1,
+    ['0 before -1: overwrite, yet 1 read -1'],
+    ['0 before 1: real-time'],
+  ],
+  [
+    'a payment that is still there after whoever must have come later',
+    asciiHistory(
+      'update-register',
+      0,
+      `
+      [--]   update 1 → [0, 1]
+       []    write 2
+          [] read → 1`,
+    ),
+    'linearizable',
+    2,
+    ['0 before 1: overwrite, while -1 was there', '1 before 0: overwrite, yet 2 read 0'],
+    ['1 before 2: real-time'],
+  ],
+  [
+    'one of unknown outcome, which somebody saw',
+    asciiHistory(
+      'update-register',
+      0,
+      `
+      []      write 1
+        [?    cas [0, 2]
+          []  update 3 → [2, 3]`,
+    ),
+    'linearizable',
+    1,
+    ['0 before -1: overwrite, yet 1 read -1'],
+    ['1 before 2: reads-from', '0 before 1: real-time'],
+  ],
+  [
+    'a payment from one that saw nothing of a write between them',
+    asciiHistory(
+      'update-register',
+      0,
+      `
+      [----]   update 1 → [3, 1]
+       [--]    write 2
+        []     cas [0, 3]
+            [] cas [1, 4]`,
+    ),
+    'linearizable',
+    2,
+    ['2 before 1: overwrite, while -1 was there', '1 before 2: overwrite, yet 0 read 2'],
+    ['1 before 0: overwrite, yet 3 read 0', '1 before 3: real-time'],
+  ],
+  [
+    'two who write and then do not see the other',
+    litmus('A w x 1\nB w y 1\nA r y 0\nB r x 0'),
+    'sequential',
+    3,
+    [
+      '0 before 2: session',
+      '2 before 1: overwrite, while -1 was there',
+      '1 before 3: session',
+      '3 before 0: overwrite, while -1 was there',
+    ],
+    [],
+  ],
+  [
+    'two who see two writes in opposite orders',
+    litmus('A w x 1\nB w y 1\nC r x 1\nC r y 0\nD r y 1\nD r x 0'),
+    'sequential',
+    5,
+    [
+      '0 before 2: reads-from',
+      '2 before 3: session',
+      '3 before 1: overwrite, while -1 was there',
+      '1 before 4: reads-from',
+      '4 before 5: session',
+      '5 before 0: overwrite, while -1 was there',
+    ],
+    [],
+  ],
+];
+
+test.each(CASES)('gives the expected cycle for %s', (_, history, model, blame, cycle, support) => {
+  const proof = modelReportOfRecorded(history)!.rungs[model].proof!;
+  expect(proof).toMatchObject({ kind: 'cycle', blame });
+  expect([proof.cycle.map(describeEdge), proof.support.map(describeEdge)]).toEqual([
+    cycle,
+    support,
+  ]);
+});
+
+test('a transaction that reads 1, 2, then 1 again violates read committed and is blamed', () => {
+  // prettier-ignore
+  const sees = [['r', 'x', 1], ['r', 'x', 2], ['r', 'x', 1]] as const;
+  const { rc } = judgeTransactions(transactionsOf([[sees], [[['w', 'x', 1]]], [[['w', 'x', 2]]]]));
+  expect(rc).toMatchObject({ verdict: 'violated', proof: { operations: [0, 1, 2], blame: 0 } });
+});
+
+test('a real-time proof includes the write that the conflicting updates read from', () => {
+  const { records } = imported(litmus('A w x 1\nA u x 1 2\nB u x 1 3'))!;
+  const proof = new WeakModels(transactionsOfRecords(records)).proofInTime([1, 2]);
+  expect(proof).toMatchObject({ kind: 'cycle', operations: [0, 1, 2], blame: 2 });
+});
+
+test('reading from an operation that later failed gives a thin-air proof', () => {
+  const rungsWhere = (history: RecordedHistory, refused: number) => {
+    const { records } = imported(history)!;
+    return modelReportOf(
+      records.map((one, at) => (at === refused ? { ...one, outcome: 'failed' as const } : one)),
+    ).rungs;
+  };
+  // Two updates fork from the initial version; one of them is read, then fails.
+  const fork = asciiHistory(
+    'update-register',
+    0,
+    `
+    [------]  cas [0, 1]
+     [-]      update 2 → [1, 2]
+      [--]    update 3 → [0, 3]`,
+  );
+  const flaw = { kind: 'thin-air', cycle: [] };
+  expect(rungsWhere(fork, 0).linearizable.proof).toMatchObject({ ...flaw, blame: 1 });
+  const old = rungsWhere(litmus('A r x 1\nB w x 1\nA r x 0'), 1);
+  expect(old['monotonic-reads'].proof).toMatchObject({ ...flaw, blame: 0 });
+});
+
+test('proofs of thin-air, future and intermediate reads name the reader and any writer', () => {
+  const flaw = (...sessions: Parameters<typeof transactionsOf>[0]) => {
+    const { kind, operations, blame } = judgeTransactions(transactionsOf(sessions)).rc.proof!;
+    return [kind, operations, blame];
+  };
+  expect(flaw([[['r', 'x', 7]]])).toEqual(['thin-air', [0], 0]);
+  // prettier-ignore
+  expect(flaw([[['r', 'x', 1], ['w', 'x', 1]]])).toEqual(['future', [0], 0]);
+  // prettier-ignore
+  expect(flaw([[['r', 'x', 1]]], [[['w', 'x', 1], ['w', 'x', 2]]])).toEqual(['intermediate', [0, 1], 0]);
+});

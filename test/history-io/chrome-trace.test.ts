@@ -1,0 +1,127 @@
+/** Exported traces follow the Chrome trace format under faults, and the validator detects bad ones. */
+import { describe, expect, test } from 'vitest';
+import { createSimulation } from '../../src/engine/index.ts';
+import type { Run, Simulation } from '../../src/engine/index.ts';
+import { ChromeTrace } from '../../src/history-io/chrome-trace.ts';
+import { check, ms, pay, runOf } from '../engine/runs.ts';
+import { breachesOf } from './trace-format.ts';
+
+const FAULTS: Run['interventions'] = [
+  pay(ms(1000), 'asha', 100),
+  { kind: 'cut', at: ms(1500), fibres: ['harbour', 'mahim-causeway'] },
+  { kind: 'block', at: ms(1600), pairs: [['bkc', 'worli']] },
+  { kind: 'storm', at: ms(1700), fibres: ['dadar-sion-rail'], duration: ms(900) },
+  { kind: 'crash', at: ms(1800), host: 'vashi' },
+  { kind: 'hold', at: ms(1900), pairs: [['andheri', 'bkc']] },
+  check(ms(2000), 'ravi'),
+  { kind: 'heal', at: ms(2400), fibres: ['harbour'] },
+  { kind: 'restart', at: ms(2500), host: 'vashi' },
+  { kind: 'cut', at: ms(2700), fibres: ['harbour'] },
+  pay(ms(2800), 'asha', 50),
+];
+
+function traced(run: Run, end: number): { trace: ChromeTrace; simulation: Simulation } {
+  const trace = new ChromeTrace();
+  const simulation = createSimulation(run, { observers: () => [trace.log] });
+  trace.record(simulation, end);
+  return { trace, simulation };
+}
+
+describe.each(['cp', 'ap'] as const)('a Chrome trace under %s', (mode) => {
+  const { trace, simulation } = traced(runOf({ mode, interventions: FAULTS }), ms(3000));
+  const events = trace.events(simulation);
+
+  test('is valid in the trace event format', () => {
+    expect(breachesOf(trace.text(simulation))).toEqual([]);
+  });
+
+  test('has one span per message and one per fault, with the fault’s duration', () => {
+    const begun = events.filter(({ ph }) => ph === 'b');
+    expect(begun).toHaveLength(simulation.messages.sent);
+    const fates = begun.map(({ args }) => (args as { fate: string }).fate);
+    expect(fates.filter((fate) => fate === 'died')).toHaveLength(simulation.messages.lost);
+    const bands = events.filter(({ ph, pid }) => ph === 'X' && pid > 3);
+    const actual = bands.map(({ name, ts, dur }) => [name, ts! / 1000, (ts! + dur!) / 1000]);
+    expect(actual.toSorted((a, b) => String(a).localeCompare(String(b)))).toEqual([
+      ['blocked: bkc to worli', 1600, 3000],
+      ['cut: harbour', 1500, 2400],
+      ['cut: harbour', 2700, 3000],
+      ['cut: mahim-causeway', 1500, 3000],
+      ['down: vashi', 1800, 2500],
+      ['held: andheri to bkc', 1900, 3000],
+      ['storm: dadar-sion-rail', 1700, 2600],
+    ]);
+  });
+
+  test('has a flow arrow for every delivered message except heartbeats', () => {
+    const arrived = [...trace.log.passages].filter(
+      ({ flight }) => flight.fate === 'delivered' && flight.messageClass !== 'beat',
+    );
+    const actual = events
+      .filter(({ ph }) => ph === 's' || ph === 'f')
+      .map(({ ph, id, pid, tid, ts }) => [ph, id, pid === 1 ? -1 - tid : tid, ts].join(' '));
+    expect(arrived.length).toBeGreaterThan(10);
+    expect(actual).toEqual(
+      arrived.flatMap(({ flight: { id, from, to, sentAt }, endedAt }) => [
+        `s ${id} ${from} ${sentAt}`,
+        `f ${id} ${to} ${endedAt}`,
+      ]),
+    );
+  });
+
+  test('labels clients and hosts with the given display names and their ids', () => {
+    const named = new ChromeTrace({ asha: 'Asha', 'nariman-point': 'Nariman Point' });
+    const again = createSimulation(runOf({ mode, interventions: FAULTS }), {
+      observers: () => [named.log],
+    });
+    named.record(again, ms(1200));
+    const actual = named.events(again);
+    const threads = actual.filter(({ ph }) => ph === 'M').map(({ args }) => args);
+    expect(threads).toContainEqual({ name: 'Asha (asha)' });
+    expect(threads).toContainEqual({ name: 'Nariman Point (nariman-point)' });
+    expect(threads).toContainEqual({ name: 'worli' });
+    expect(actual.map(({ name }) => name)).toContain('request: Asha to Nariman Point');
+  });
+
+  test('does not affect the traced run', () => {
+    const plain = createSimulation(runOf({ mode, interventions: FAULTS }));
+    plain.runUntil(ms(3000));
+    expect(simulation.traceHash()).toBe(plain.traceHash());
+  });
+});
+
+describe('the trace format validator', () => {
+  const slice = { name: 'a', ph: 'X', pid: 1, tid: 1, ts: 10, dur: 10 };
+  const begin = { name: 'm', ph: 'b', pid: 1, tid: 1, ts: 10, cat: 'message', id: 1 };
+  const end = { ...begin, ph: 'e', ts: 20 };
+  const arrow = { name: 'm', ph: 's', pid: 1, tid: 1, ts: 12, cat: 'arrow', id: 1 };
+  const tip = { ...arrow, ph: 'f', ts: 15, bp: 'e' };
+  const actual = (...events: readonly object[]): string[] =>
+    breachesOf(JSON.stringify({ displayTimeUnit: 'ms', traceEvents: events }));
+
+  test.each([
+    ['slices that overlap in part', [slice, { ...slice, ts: 15 }]],
+    ['a message without an end', [begin]],
+    ['an end without a beginning', [end]],
+    ['a message that ends before it began', [begin, { ...end, ts: 5 }]],
+    ['two messages of one name', [begin, begin, end]],
+    ['a time that is no whole number of micros', [{ ...slice, ts: 1.5 }]],
+    ['a slice without a length', [{ ...slice, dur: undefined }]],
+    ['an instant without a scope', [{ ...slice, ph: 'i' }]],
+    ['an unknown phase', [{ ...slice, ph: 'q' }]],
+    ['an arrow without a tip', [slice, arrow]],
+    ['an arrow with two tips', [slice, arrow, tip, tip]],
+    ['an arrow back in time', [slice, { ...arrow, ts: 16 }, tip]],
+    ['an arrow that begins in no slice', [slice, { ...arrow, tid: 2 }, tip]],
+    ['an arrow that ends after its slice', [slice, arrow, { ...tip, ts: 20 }]],
+    ['an arrow that ends in the next slice', [slice, arrow, { ...tip, bp: undefined }]],
+    ['no thread', [{ ...slice, tid: undefined }]],
+  ])('rejects %s', (_, events) => {
+    expect(actual(...events)).not.toEqual([]);
+  });
+
+  test('accepts nested and consecutive slices, and matched spans and arrows', () => {
+    const inner = { ...slice, ts: 12, dur: 3 };
+    expect(actual(slice, inner, { ...slice, ts: 20 }, begin, end, arrow, tip)).toEqual([]);
+  });
+});

@@ -1,0 +1,123 @@
+/**
+ * Corrupt history files always give a result, and truncated ones never a verdict. `prove` tries 10,000 files, `npm
+ * test` 1,000.
+ */
+import * as fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { judgeRecord } from '../../src/history-io/check.ts';
+import type { ReadRecord } from '../../src/history-io/record.ts';
+import { writeHistories } from '../../src/history-io/write.ts';
+import { en } from '../../src/i18n/history-io/en.ts';
+import { explanationSentences } from '../../src/i18n/history-io/explanation-text.ts';
+import { hi } from '../../src/i18n/history-io/hi.ts';
+import { hiLatn } from '../../src/i18n/history-io/hi-latn.ts';
+import { recordProblemText } from '../../src/i18n/history-io/problem-text.ts';
+import { NOTATIONS, historyArbitrary, read } from './history-files.ts';
+
+const FILES = process.env['PROVE'] ? 10_000 : 1_000;
+
+type Damage = (text: string, at: number, length: number, junk: string) => string;
+const DAMAGES: readonly Damage[] = [
+  (text, at) => text.slice(0, at),
+  (text, at) => text.slice(at),
+  (text, at, length) => text.slice(0, at) + text.slice(at + length),
+  (text, at, length) => text.slice(0, at + length) + text.slice(at),
+  (text, at, _, junk) => text.slice(0, at) + junk + text.slice(at),
+  (text, at, length, junk) => text.slice(0, at) + junk + text.slice(at + length),
+  (text, at, length) =>
+    text.slice(0, at) + text.slice(at, at + length).toUpperCase() + text.slice(at + length),
+];
+const JUNK_TOKENS = [
+  '{',
+  '}',
+  '[',
+  ']',
+  '(',
+  ')',
+  '"',
+  '\\',
+  ';',
+  '#',
+  '#_',
+  ':',
+  ',',
+  '\n',
+  '\0',
+  'nil',
+  '-',
+  '1e999',
+  '😀',
+];
+
+const damaged = fc
+  .tuple(
+    historyArbitrary,
+    fc.constantFrom(...NOTATIONS),
+    fc.array(
+      fc.record({
+        damage: fc.constantFrom(...DAMAGES),
+        at: fc.double({ min: 0, max: 1, noNaN: true }),
+        length: fc.integer({ min: 1, max: 40 }),
+        junk: fc.oneof(fc.constantFrom(...JUNK_TOKENS), fc.string()),
+      }),
+      { minLength: 1, maxLength: 3 },
+    ),
+  )
+  .map(([history, write, damages]) =>
+    damages.reduce(
+      (text, { damage, at, length, junk }) =>
+        damage(text, Math.floor(at * text.length), length, junk),
+      write(history),
+    ),
+  );
+
+/** Asserts that the record's explanation or error message is well-formed in every language. */
+function expectAnswer(record: ReadRecord): void {
+  const judged = judgeRecord(record, { maxSteps: 1_000 });
+  for (const words of [en, hiLatn, hi]) {
+    const sentences =
+      judged.kind === 'broken'
+        ? [recordProblemText(words, judged.problem)]
+        : judged.explanation
+          ? explanationSentences(words, judged.explanation)
+          : [];
+    for (const sentence of sentences) {
+      expect(sentence).toMatch(/[.।]$/);
+      expect(sentence).not.toMatch(/undefined|\[object/);
+    }
+    if (judged.kind === 'broken') expect(sentences[0]).toMatch(/^\S+ \d+.*: /);
+  }
+}
+
+test('a corrupt file gives the same well-formed result for any chunk size', () => {
+  let refused = 0;
+  fc.assert(
+    fc.property(damaged, fc.integer({ min: 1, max: 200 }), (text, piece) => {
+      const records = read(text, {}, piece);
+      expect(records.length).toBeGreaterThan(0);
+      expect(records).toEqual(read(text));
+      records.forEach(expectAnswer);
+      if (records.some(({ kind }) => kind === 'broken')) refused++;
+    }),
+    { numRuns: FILES },
+  );
+  expect(refused).toBeGreaterThan(FILES / 2);
+});
+
+test.each(['jsonl', 'edn'] as const)(
+  'a truncated %s file is rejected, not checked in part',
+  (format) => {
+    fc.assert(
+      fc.property(
+        historyArbitrary,
+        fc.double({ min: 0, max: 1, noNaN: true }),
+        (history, share) => {
+          const whole = writeHistories([history], format).trimEnd();
+          const text = whole.slice(0, Math.floor(share * (whole.length - 1)));
+          expect([read(text).at(-1)!.kind, text]).toEqual(['broken', text]);
+        },
+      ),
+      { numRuns: FILES / 5 },
+    );
+  },
+);

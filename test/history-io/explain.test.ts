@@ -1,0 +1,178 @@
+/** Text explanations of linearizability violations, in every language. */
+import { describe, expect, it } from 'vitest';
+import { operationsOf } from '../../src/engine/index.ts';
+import type { RecordedEvent, Witness } from '../../src/engine/index.ts';
+import { explainHistory, explainUnproven } from '../../src/history-io/explain.ts';
+import { judgeRecord } from '../../src/history-io/check.ts';
+import { loadRecords } from '../../src/i18n/load-records.ts';
+import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
+import { explanationSentences, letter } from '../../src/i18n/history-io/explanation-text.ts';
+import { read } from './history-files.ts';
+
+const all = await Promise.all(
+  LANGUAGE_CHOICES.map(async ({ id }) => [id, await loadRecords(id)] as const),
+);
+const words = all[0]![1];
+
+type Row = readonly [process: number, type: RecordedEvent['type'], f: string, value: unknown];
+const operations = (...rows: readonly Row[]) =>
+  operationsOf(rows.map(([process, type, f, value]) => ({ process, type, f, value, key: null })));
+
+/** Process 1 reads 0 after process 0's write of 1 has completed. */
+const STALE = operations(
+  [0, 'invoke', 'write', 1],
+  [0, 'ok', 'write', 1],
+  [1, 'invoke', 'read', null],
+  [1, 'ok', 'read', 0],
+);
+const PROOF: Witness = {
+  operations: [0, 1],
+  edges: [
+    { from: 0, to: 1, why: 'real-time' },
+    { from: 1, to: 0, why: 'overwrite' },
+  ],
+  blame: 1,
+  fine: [1],
+};
+
+describe('the explanation of a violation', () => {
+  it('gives both conflicting orderings, starting with the blamed operation', () => {
+    expect(explanationSentences(words, explainHistory(PROOF, STALE))).toEqual([
+      'A is read → 0 by process 1, events 2 to 3.',
+      'B is write 1 by process 0, events 0 to 1.',
+      'A must come after B, because B had ended before A began; yet A must come before B, because A had not yet seen what B wrote.',
+      'A could rightly have answered 1.',
+    ]);
+  });
+
+  it.each(all)('has the same sentences in %s, in that language’s script', (language, own) => {
+    const [first, , reason, fine] = explanationSentences(own, explainHistory(PROOF, STALE));
+    expect(first).toContain('read → 0');
+    expect(reason).toMatch(/A.*B.*B.*A.*A.*B.*/);
+    expect(fine).toContain('1');
+    const script = language === 'hi' ? /[ऀ-ॿ]/ : /^[^ऀ-ॿ]*$/;
+    expect(reason).toMatch(script);
+  });
+
+  it('includes the intermediate operations of a longer cycle', () => {
+    const four = operations(
+      [0, 'invoke', 'write', 1],
+      [0, 'ok', 'write', 1],
+      [1, 'invoke', 'read', null],
+      [1, 'ok', 'read', 2],
+      [2, 'invoke', 'write', 2],
+      [2, 'info', 'write', null],
+    );
+    const witness: Witness = {
+      operations: [0, 1, 2],
+      edges: [
+        { from: 0, to: 1, why: 'real-time' },
+        { from: 1, to: 2, why: 'session' },
+        { from: 2, to: 0, why: 'reads-from' },
+      ],
+      blame: 1,
+      fine: [],
+    };
+    expect(explanationSentences(words, explainHistory(witness, four))).toEqual([
+      'A is read → 2 by process 1, events 2 to 3.',
+      'B is write 1 by process 0, events 0 to 1.',
+      'C is write 2 (never answered) by process 2, from event 4 on.',
+      'A must come after B, because B had ended before A began; yet A must come before B, because one client did A before C and B saw what C had written.',
+    ]);
+  });
+
+  it('lists the operations together when the witness has no cycle', () => {
+    const together = explainHistory({ ...PROOF, edges: [], fine: [0, 'x'] }, STALE);
+    expect(explanationSentences(words, together).slice(2)).toEqual([
+      'No order of A and B explains all of their answers; without any one of them there is an order.',
+      'A could rightly have answered 0 or "x".',
+    ]);
+    const alone = explainHistory({ operations: [1], edges: [], blame: 1, fine: [] }, STALE);
+    expect(explanationSentences(words, alone).at(-1)).toBe(
+      'Nothing that was done before A ended explains its answer.',
+    );
+  });
+});
+
+describe('the explanation of a violation without a cycle', () => {
+  const explanationOf = (...rows: readonly Row[]): string => {
+    const [record] = read(JSON.stringify({ model: 'register', init: 0, events: rows }));
+    const judged = judgeRecord(record!);
+    if (judged.kind !== 'history' || !judged.explanation) throw new Error('not explained');
+    return explanationSentences(words, judged.explanation).join(' ');
+  };
+
+  it('says that a read saw a failed write', () => {
+    expect(
+      explanationOf(
+        [0, 'invoke', 'write', 3],
+        [1, 'invoke', 'read', null],
+        [1, 'ok', 'read', 3],
+        [0, 'fail', 'write', 3],
+      ),
+    ).toContain('A saw what B would have written, but B was refused.');
+  });
+
+  it('says that nothing explains a thin-air read, and suggests a valid value', () => {
+    expect(explanationOf([1, 'invoke', 'read', null], [1, 'ok', 'read', 7])).toContain(
+      'Nothing that was done before A ended explains its answer. A could rightly have answered 0.',
+    );
+  });
+
+  it('names the violating operation even if the proof is too long to show', () => {
+    expect(explanationSentences(words, explainUnproven(3, STALE))).toEqual([
+      'A is read → 0 by process 1, events 2 to 3.',
+      'One order explains the history until A ends, and none after that. The proof has too many operations to show.',
+    ]);
+  });
+});
+
+describe('the causal consistency check', () => {
+  const causal = (...rows: readonly string[]): object => {
+    const [record] = read(`[${rows.join(',')}]`);
+    const judged = judgeRecord(record!, { causal: true });
+    return judged.kind === 'history' ? judged.judgement : judged;
+  };
+  const write = (process: number, value: number): string =>
+    `[${process},"invoke","write",${value}],[${process},"ok","write",${value}]`;
+  const reads = (process: number, value: number): string =>
+    `[${process},"invoke","read",null],[${process},"ok","read",${value}]`;
+
+  it.each([
+    ['what is old may be read', 'ok', null, [reads(1, 0), write(0, 1), reads(1, 0)]],
+    ['nobody goes back', 'violated', 7, [reads(1, 0), write(0, 1), reads(1, 1), reads(1, 0)]],
+    [
+      'whoever saw an answer saw what it answered',
+      'violated',
+      11,
+      [reads(2, 0), write(0, 1), reads(1, 1), write(1, 2), reads(2, 2), reads(2, 1)],
+    ],
+    [
+      'a value that comes back says nothing',
+      'unknown',
+      null,
+      [reads(1, 0), write(0, 1), write(0, 0), reads(1, 0)],
+    ],
+  ])('%s', (_, verdict, firstBad, rows) => {
+    expect(causal(...rows)).toMatchObject({ model: 'causal', verdict, firstBad });
+  });
+
+  it('rejects a queue history as unsupported', () => {
+    expect(causal('[0,"invoke","enqueue",1]')).toMatchObject({ problem: { kind: 'not-causal' } });
+  });
+});
+
+describe('history explanation catalogues', () => {
+  const leaves = (node: unknown, path = ''): string[] =>
+    typeof node === 'object' && node !== null
+      ? Object.entries(node).flatMap(([key, child]) => leaves(child, `${path}.${key}`))
+      : [`${path}: ${typeof node}`];
+
+  it.each(all)('%s has exactly the keys of English', (_, own) => {
+    expect(leaves(own).toSorted()).toEqual(leaves(words).toSorted());
+  });
+
+  it('operation labels continue past Z with A1, B1 and so on', () => {
+    expect([0, 25, 26, 53].map(letter)).toEqual(['A', 'Z', 'A1', 'B2']);
+  });
+});

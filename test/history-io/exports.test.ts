@@ -1,0 +1,143 @@
+/** For every scenario, `check` on an exported history must agree with the online checker. */
+import * as fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { simulateRun } from '../../src/cli/report.ts';
+import {
+  BUILT_IN,
+  createSimulation,
+  ENGINE_REVISION,
+  INITIAL,
+  MODES,
+  resolveScenario,
+  STRATEGY,
+} from '../../src/engine/index.ts';
+import type { Intervention, Run, Simulation } from '../../src/engine/index.ts';
+import { judgeRecord } from '../../src/history-io/check.ts';
+import { runText } from '../../src/history-io/run-histories.ts';
+import { explainedReportOfRun } from '../../src/worker/check/explained-report.ts';
+import { read } from './history-files.ts';
+
+const RUNS = process.env['PROVE'] ? 2 : 1;
+const SECOND = 1_000_000;
+const PLAIN = { seed: 1, settings: [], interventions: [], engineRevision: ENGINE_REVISION };
+
+/** Every valid combination of scenario, strategy and mode. */
+const CASES = BUILT_IN.flatMap((scenario) =>
+  [null, ...Object.keys(scenario.strategies ?? {})].flatMap((strategy) =>
+    MODES.flatMap((mode) => {
+      const settings = strategy === null ? [] : [{ path: STRATEGY, value: strategy }];
+      const run: Run = { ...PLAIN, scenario: scenario.name, mode, settings };
+      const resolved = resolveScenario(run);
+      const name = [scenario.name, mode, strategy ?? 'as written'].join(', ');
+      return resolved.ok ? [[name, run, resolved.value] as const] : [];
+    }),
+  ),
+);
+
+const FORMS = [
+  ['jsonl', false],
+  ['edn', false],
+  ['edn', true],
+] as const;
+
+/** For each export format: the overall verdict and the number of unchecked operations. */
+const checked = (simulation: Simulation) =>
+  FORMS.map(([format, updates]) => {
+    const judgements = read(runText(simulation, format, updates)).map((record) => {
+      const judged = judgeRecord(record, { explained: false });
+      if (judged.kind !== 'history') throw new Error(JSON.stringify(judged));
+      return judged.judgement;
+    });
+    const verdicts = judgements.map(({ verdict }) => verdict);
+    return {
+      verdict: verdicts.includes('violated')
+        ? 'violated'
+        : (verdicts.find((one) => one !== 'ok') ?? 'ok'),
+      unchecked: judgements
+        .filter(({ model }) => model === 'unchecked')
+        .reduce((sum, { operations }) => sum + operations, 0),
+    };
+  });
+
+const inAllForms = (verdict: string, unchecked: number) =>
+  FORMS.map(() => ({ verdict, unchecked }));
+
+const live = new Set<string>();
+
+test.each(CASES)(
+  '%s: the exported history gets the online checker’s verdict',
+  (_, run, { fibres }) => {
+    const faults = fc.record({
+      seed: fc.nat(1_000_000),
+      cut: fc.subarray(
+        fibres.map(({ id }) => id),
+        { minLength: 1 },
+      ),
+      at: fc.integer({ min: SECOND, max: 2 * SECOND }),
+      lasts: fc.integer({ min: SECOND / 2, max: 2 * SECOND }),
+    });
+    fc.assert(
+      fc.property(faults, ({ seed, cut, at, lasts }) => {
+        const interventions: Intervention[] = [
+          { kind: 'cut', at, fibres: cut },
+          { kind: 'heal', at: at + lasts, fibres: cut },
+        ];
+        const until = process.env['PROVE'] ? 60 * SECOND : 5 * SECOND;
+        const { simulation, report } = simulateRun({ ...run, seed, interventions }, until);
+        const { linearizable, unchecked } = report.consistency;
+        live.add(linearizable);
+        if (unchecked) live.add('unchecked');
+        expect(checked(simulation)).toEqual(inAllForms(linearizable, unchecked?.operations ?? 0));
+      }),
+      { numRuns: RUNS, endOnFailure: true },
+    );
+  },
+);
+
+test('the cases covered every scenario, both verdicts, and unchecked keys', () => {
+  expect(new Set(CASES.map(([, run]) => run.scenario)).size).toBe(BUILT_IN.length);
+  expect([...live].sort()).toEqual(['ok', 'unchecked', 'violated']);
+});
+
+test('exported sequential UPI payments are not reported as lost updates', () => {
+  const fields = { to: 'bank-mumbai:meera', amount: 40 };
+  const change = { kind: 'act', name: 'pay-to', fields } as const;
+  const act = { kind: 'change', key: 'bank-bengaluru:divya', change } as const;
+  const interventions = [2, 3, 4].map((at): Intervention => ({
+    kind: 'invoke',
+    at: at * SECOND,
+    client: 'divya',
+    act,
+  }));
+  const simulation = createSimulation({ ...PLAIN, scenario: 'upi', interventions });
+  simulation.runUntil(6 * SECOND);
+  expect(simulation.history.map(({ outcome }) => outcome)).toEqual(['ok', 'ok', 'ok']);
+  expect(checked(simulation)).toEqual(inAllForms('ok', 3));
+});
+
+test('orders that the bank updates internally are not reported as thin-air reads', () => {
+  const simulation = createSimulation({ ...PLAIN, scenario: 'paytm' });
+  simulation.runUntil(40 * SECOND);
+  const { history, scenario } = simulation;
+  const made = new Set([INITIAL, ...history.map(({ id }) => id)]);
+  const orders = history.filter(({ service }) => service.startsWith('orders'));
+  expect(orders.some(({ seen }) => seen && !made.has(seen.id))).toBe(true);
+  expect(checked(simulation)).toEqual(inAllForms('ok', history.length));
+  const { rungs } = explainedReportOfRun(history, scenario, {
+    due: false,
+    converged: true,
+    forgotten: [],
+  });
+  expect(Object.values(rungs).map(({ verdict }) => verdict)).not.toContain('violated');
+});
+
+test.each(BUILT_IN.map(({ name }) => name))(
+  '%s: the export of a run without operations can be imported',
+  (scenario) => {
+    const simulation = createSimulation({ ...PLAIN, scenario });
+    expect(checked(simulation)).toEqual(inAllForms('ok', 0));
+    expect(judgeRecord(read(runText(simulation, 'edn'))[0]!)).toMatchObject({
+      warnings: [{ kind: 'no-answers' }],
+    });
+  },
+);

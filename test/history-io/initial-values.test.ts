@@ -1,0 +1,186 @@
+/** Inferring a register's initial value when the file omits it must not cause false violations. */
+import * as fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { judgeRecord } from '../../src/history-io/check.ts';
+import { edn, judged as judgedText, read } from './history-files.ts';
+
+const RUNS = process.env['PROVE'] ? 5_000 : 500;
+
+interface Client {
+  process: number;
+  /** The pending operation, or null. */
+  open: { readonly f: string; readonly value: unknown } | null;
+  /** The reply to come. Undefined until the operation takes effect. */
+  answer: readonly [type: string, value: unknown] | undefined;
+}
+
+type ClientStep = readonly [
+  client: number,
+  f: 'read' | 'write' | 'cas',
+  a: number,
+  b: number,
+  lost: boolean,
+];
+
+/** Generates the rows of a linearizable register history. */
+function record(init: number, acts: readonly ClientStep[]): unknown[] {
+  let state = init;
+  const rows: unknown[] = [];
+  const clients = [0, 1, 2].map((process): Client => ({ process, open: null, answer: undefined }));
+  for (const [at, f, a, b, lost] of acts) {
+    const client = clients[at]!;
+    const { process, open, answer } = client;
+    if (open === null) {
+      client.open = { f, value: f === 'read' ? null : f === 'write' ? a : [a, b] };
+      rows.push([process, 'invoke', f, client.open.value]);
+    } else if (answer === undefined) {
+      const [expected, made] = open.f === 'cas' ? (open.value as number[]) : [state, open.value];
+      const fits = expected === state;
+      client.answer = [fits ? 'ok' : 'fail', open.f === 'read' ? state : open.value];
+      if (open.f !== 'read' && fits) state = made as number;
+    } else {
+      rows.push([process, lost ? 'info' : answer[0], open.f, lost ? null : answer[1]]);
+      Object.assign(client, { open: null, answer: undefined });
+      if (lost) client.process += clients.length;
+    }
+  }
+  return rows;
+}
+
+test('a linearizable register history passes with any undeclared initial value', () => {
+  const value = fc.nat(3);
+  const act = fc.tuple(
+    fc.nat(2),
+    fc.constantFrom('read' as const, 'write' as const, 'cas' as const),
+    value,
+    value,
+    fc.boolean(),
+  );
+  fc.assert(
+    fc.property(value, fc.array(act, { minLength: 1, maxLength: 60 }), (init, acts) => {
+      const text = JSON.stringify({ id: 'a', events: record(init, acts) });
+      const verdict = text.includes('"ok"') ? 'ok' : 'unknown';
+      const [judged] = read(text).map((one) => judgeRecord(one));
+      expect(judged).toMatchObject({ judgement: { verdict } });
+    }),
+    { numRuns: RUNS },
+  );
+});
+
+test('the initial value is inferred only from reads before any write, and is reported', () => {
+  const write = '[0,"invoke","write",1],[0,"ok","write",1]';
+  const reads = (value: number): string => `[1,"invoke","read",null],[1,"ok","read",${value}]`;
+  const judged = (...rows: string[]) => judgeRecord(read(`[${rows.join(',')}]`)[0]!);
+  expect(judged(write, reads(7))).toMatchObject({
+    judgement: { verdict: 'violated', firstBad: 3 },
+    // No read precedes the first write.
+    assumed: { value: null },
+  });
+  expect(judged(reads(7), write)).toMatchObject({
+    judgement: { verdict: 'ok' },
+    assumed: { value: 7 },
+  });
+});
+
+describe('initial value inference', () => {
+  const verdictOf = (...events: string[]): string => judgedText(edn(...events)).judgement.verdict;
+  const reads = (key: string, value: string): string[] => [
+    `7 invoke read ["${key}" nil]`,
+    `7 ok read ["${key}" ${value}]`,
+  ];
+  const writes = (key: string, value: number): string[] =>
+    ['invoke', 'ok'].map((type) => `8 ${type} write ["${key}" ${value}]`);
+
+  test('does not accept a value already written to another key', () => {
+    expect(verdictOf(...writes('tea', 9), ...reads('rice', '9'))).toBe('violated');
+    const cas = ['invoke', 'ok'].map((type) => `7 ${type} cas ["rice" [9 1]]`);
+    expect(verdictOf(...writes('tea', 9), ...cas)).toBe('violated');
+    const steps = ['[:write "tea" 9]', '[:read "rice" 9]'];
+    const table = steps.flatMap((step) => [`0 invoke txn [${step}]`, `0 ok txn [${step}]`]);
+    expect(verdictOf(...table)).toBe('violated');
+  });
+
+  test('accepts a shared initial value that is also written to one key later', () => {
+    expect(verdictOf(...reads('tea', '0'), ...writes('tea', 0), ...reads('rice', '0'))).toBe('ok');
+  });
+
+  const verdictAndWarnings = (events: string[], options = {}): string[] => {
+    const { judgement, warnings } = judgedText(edn(...events), options);
+    return [judgement.verdict, ...warnings.map(({ kind }) => kind)];
+  };
+  const asTable = (...steps: string[]): string[] =>
+    steps.flatMap((step) => [`0 invoke txn [${step}]`, `0 ok txn [${step}]`]);
+
+  test('is unaffected by a later write of the same value to another key', () => {
+    expect(verdictAndWarnings([...reads('rice', '6'), ...writes('tea', 6)])).toEqual(['ok']);
+    expect(verdictAndWarnings(asTable('[:read "rice" 6]', '[:write "tea" 6]'))).toEqual(['ok']);
+  });
+
+  test('warns when the verdict depends on whether a value came from another key', () => {
+    const mixed = [...writes('tea', 6), ...reads('rice', '6')];
+    expect(verdictAndWarnings(mixed)).toEqual(['violated', 'initial-rejected']);
+    expect(verdictAndWarnings(mixed, { init: 6 })).toEqual(['ok']);
+    expect(verdictAndWarnings([...mixed, ...writes('rice', 6)])).toEqual([
+      'ok',
+      'initial-of-other-key',
+    ]);
+    expect(verdictAndWarnings([...mixed, ...writes('rice', 6)], { init: null })).toEqual([
+      'violated',
+    ]);
+    const table = asTable('[:write "tea" 6]', '[:read "rice" 6]', '[:write "rice" 6]');
+    expect(verdictAndWarnings(table)).toEqual(['ok', 'initial-of-other-key']);
+  });
+
+  test('ignores a read of nil that the model treats as unanswered', () => {
+    const [nil, two] = [reads('tea', 'nil'), reads('tea', '2')];
+    expect(verdictAndWarnings([...two, ...nil])).toEqual(['ok', 'nil-reads']);
+    expect(verdictAndWarnings([...nil, ...two], { model: 'cas-jepsen' })).toEqual([
+      'ok',
+      'nil-reads',
+    ]);
+    expect(verdictAndWarnings([...nil, ...two])).toEqual(['violated', 'initial-rejected']);
+    expect(verdictAndWarnings([...two, ...nil], { model: 'register' })).toEqual(['violated']);
+  });
+
+  test.each([
+    ['a read of nil', reads('tea', 'nil')],
+    ...['[:key-does-not-exist "no"]', '[20 "no"]', ':not-found'].map((error) => [
+      error,
+      ['7 invoke read ["tea" nil]', `7 fail read ["tea" nil], :error ${error}`],
+    ]),
+  ] as [string, string[]][])('does not apply to a key first seen as absent: %s', (_, absent) => {
+    expect(verdictOf(...reads('tea', '4'))).toBe('ok');
+    expect(verdictOf(...absent, ...reads('tea', '4'))).toBe('violated');
+  });
+});
+
+describe('a bank history with many transfers pending at its first read', () => {
+  const transfers = (type: string): string[] =>
+    [1, 2, 4, 8, 16, 32].map((n) => `${n} ${type} transfer {:from :a, :to :b, :amount ${n}}`);
+  const bank = (last: string) =>
+    judgedText(
+      edn(
+        ...transfers('invoke'),
+        '0 invoke read nil',
+        '0 ok read {:a 95, :b 5}',
+        ...transfers('ok'),
+        '0 invoke read nil',
+        `0 ok read ${last}`,
+      ),
+    );
+
+  test('is checked from that read on, with a warning', () => {
+    expect(bank('{:a 37, :b 63}')).toMatchObject({
+      judgement: { verdict: 'ok' },
+      warnings: [{ kind: 'unknown-balances' }],
+    });
+  });
+
+  test.each([
+    ['{:a 37, :b 60}', ['total']],
+    ['{:a 96, :b 4}', []],
+  ])('is violated by a later read of %s', (last, kinds) => {
+    const { judgement, breaches } = bank(last);
+    expect([judgement.verdict, breaches.map(({ kind }) => kind)]).toEqual(['violated', kinds]);
+  });
+});

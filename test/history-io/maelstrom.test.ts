@@ -1,0 +1,183 @@
+/** Maelstrom's workloads: keyed registers, and sets and counters that only have to converge. */
+import { describe, expect, test } from 'vitest';
+import { checkedJson, checkedText } from '../../src/cli/check-text.ts';
+import { en as says } from '../../src/i18n/consistency/en.ts';
+import { en } from '../../src/i18n/history-io/en.ts';
+import { hiLatn } from '../../src/i18n/history-io/hi-latn.ts';
+import { hi } from '../../src/i18n/history-io/hi.ts';
+import { edn, judged } from './history-files.ts';
+
+const done = (process: number, f: string, value: string | number, type = 'ok'): string[] => [
+  `${process} invoke ${f} ${f === 'read' ? 'nil' : value}`,
+  `${process} ${type} ${f} ${value}`,
+];
+const add = (value: number, type = 'ok'): string[] =>
+  done(type === 'ok' ? 0 : 9, 'add', value, type);
+const reads = (process: number, value: string | number): string[] => done(process, 'read', value);
+const final = (process: number, value: string | number): string[] =>
+  reads(process, `${value}, :final? true`);
+
+test('keys are recognised from a cas or a transaction, without any read', () => {
+  const keyed = (key: number) =>
+    edn(...done(0, 'write', '[8 1]'), ...done(0, 'cas', `[${key} [1 2]]`));
+  expect(judged(keyed(8)).judgement.verdict).toBe('ok');
+  expect(judged(keyed(9)).judgement.verdict).toBe('violated');
+  const text = edn(...done(0, 'txn', '[8 [[:w :x 1]]]'), ...done(0, 'txn', '[9 [[:r :x nil]]]'));
+  expect(judged(text).judgement.verdict).toBe('ok');
+});
+
+test.each([
+  ['nil-reads', ['1 invoke read [8 nil]', '1 ok read [8 nil]']],
+  [
+    'absent-after-write',
+    ['1 invoke read [8 nil]', '1 fail read [8 nil], :error [:key-does-not-exist "no"]'],
+  ],
+  ['other-value', ['1 invoke write [8 1]', '1 ok write [8 2]']],
+])('warns %s for an anomaly that Jepsen’s model ignores', (kind, events) => {
+  const text = edn(
+    ...done(0, 'write', '[8 1]'),
+    ...events,
+    '2 invoke read [8 nil]',
+    '2 ok read [8 1]',
+  );
+  expect(judged(text)).toMatchObject({ judgement: { verdict: 'ok' }, warnings: [{ kind }] });
+});
+
+type Case = readonly [
+  what: string,
+  events: readonly (readonly string[])[],
+  said: readonly string[],
+];
+
+const SETS: readonly Case[] = [
+  ['stale, then whole', [add(1), reads(1, 'nil'), reads(1, '[1]')], ['ok']],
+  ['an unanswered addition that nobody saw', [add(1), add(2, 'info'), reads(1, '[1]')], ['ok']],
+  [
+    'a lost element',
+    [add(1), add(2), reads(1, '[1 2]'), reads(1, '[2]')],
+    ['violated', 'diverged-element'],
+  ],
+  [
+    'one that was only seen, and lost',
+    [add(2, 'info'), reads(1, '[2]'), reads(1, '[]')],
+    ['violated', 'diverged-element'],
+  ],
+  [
+    'one replica behind at the end',
+    [add(1), final(1, '[]'), final(2, '[1]')],
+    ['violated', 'diverged-element'],
+  ],
+  ['the same without marks', [add(1), reads(1, '[]'), reads(2, '[1]')], ['unknown', 'behind']],
+  ['behind, then caught up', [add(1), reads(1, '[]'), reads(2, '[1]'), reads(1, '[1]')], ['ok']],
+  [
+    'the same elements in two orders',
+    [add(1), add(2), reads(1, '[2 1]'), reads(2, '[1 2]')],
+    ['ok'],
+  ],
+  [
+    'an element that nobody added',
+    [add(1), reads(1, '[7]'), reads(1, '[1]')],
+    ['violated', 'unexpected-element'],
+  ],
+  [
+    'one whose addition failed',
+    [add(1, 'fail'), reads(1, '[1]')],
+    ['violated', 'unexpected-element'],
+  ],
+  ['an addition after the last read', [add(1), reads(1, '[1]'), add(2)], ['ok', 'unchecked']],
+  ['cut off while a replica is behind', [add(1), reads(1, '[]'), add(2)], ['unknown']],
+  ['no read', [add(1)], ['unknown']],
+];
+
+const COUNTERS: readonly Case[] = [
+  ['stale, then whole', [add(5), add(-2), reads(1, -2), final(1, 3)], ['ok']],
+  [
+    'an unanswered addition, either way',
+    [add(5), add(2, 'info'), final(1, 5), final(2, 7)],
+    ['ok', 'final-reads-differ'],
+  ],
+  [
+    'half of an unanswered one',
+    [add(5), add(2, 'info'), final(1, 6)],
+    ['violated', 'no-subset-sum'],
+  ],
+  [
+    'one replica behind at the end',
+    [add(5), final(1, 0), final(2, 5)],
+    ['violated', 'diverged-sum'],
+  ],
+  ['one behind, without marks', [add(5), add(3), reads(1, 3), reads(2, 8)], ['unknown', 'behind']],
+  [
+    'a sum of no subset',
+    [add(5), add(-3), reads(1, 1), final(1, 2)],
+    ['violated', 'no-subset-sum'],
+  ],
+  [
+    'a sum that needs a later addition',
+    [add(5), reads(1, 2), add(2), final(1, 7)],
+    ['violated', 'no-subset-sum'],
+  ],
+  ['fractions, which are only bounded', [add(0.5), add(2), reads(1, 1), final(1, 2.5)], ['ok']],
+  [
+    'too many sums to tell apart',
+    [
+      ...Array.from({ length: 40 }, (_, n) => add(2 ** (n + 1))),
+      reads(1, 6),
+      final(1, 2 ** 41 - 2),
+    ],
+    ['ok'],
+  ],
+  ['more than was ever added', [add(5), reads(1, 10), final(1, 5)], ['violated', 'unexpected-sum']],
+];
+
+describe.each([
+  ['eventual-set', SETS],
+  ['eventual-counter', COUNTERS],
+] as const)('%s', (model, cases) => {
+  test.each(cases)('gives the expected verdict and warnings: %s', (_, events, expected) => {
+    const record = judged(edn(...events.flat()), { model });
+    const { judgement, explanation, warnings } = record;
+    const kinds = warnings.map(({ kind }) => kind);
+    expect([judgement.verdict, ...(explanation ? [explanation.flaw] : []), ...kinds]).toEqual(
+      expected,
+    );
+    for (const words of [en, hiLatn, hi]) {
+      expect(checkedText([record], words, says.rules)).not.toMatch(/undefined|NaN/);
+    }
+  });
+
+  test('is suggested only for a history that converges but is not linearizable', () => {
+    const converging = judged(edn(...cases[0]![1].flat()));
+    expect(converging.judgement.verdict).toBe('violated');
+    expect(checkedText([converging], en, says.rules)).toContain(`--model ${model}`);
+    expect(JSON.parse(checkedJson([converging], en))).toMatchObject({ converges: model });
+    expect(judged(edn(...cases[2]![1].flat())).converges).toBeNull();
+  });
+});
+
+test.each([
+  ['a set', [add(4), add(5), reads(1, '[5]'), reads(2, '[4 5]')]],
+  ['a counter', [add(4), add(5), reads(1, 5), reads(2, 9)]],
+  ['a counter with an unanswered addition', [add(4), add(5, 'info'), reads(1, 9), reads(2, 4)]],
+])('%s whose last reads differ is not reported as converging', (_, events) => {
+  const { judgement, converges } = judged(edn(...events.flat()));
+  expect([judgement.verdict, converges]).toEqual(['violated', null]);
+});
+
+test.each([
+  [
+    'absent-after-read',
+    [...done(9, 'write', '[8 1]', 'info'), '2 invoke read [8 nil]', '2 ok read [8 1]'],
+  ],
+  ['absent-after-write', [...done(9, 'write', '[8 1]', 'info'), ...done(2, 'cas', '[8 [1 2]]')]],
+])('warns %s when a key vanishes after a write of unknown outcome', (kind, events) => {
+  const absent = ['1 invoke read [8 nil]', '1 fail read [8 nil], :error [20 "no"]'];
+  const kinds = (...all: string[]) => judged(edn(...all)).warnings.map((one) => one.kind);
+  expect(kinds(...events, ...absent)).toContain(kind);
+  expect(kinds(absent[0]!, ...events, absent[1]!)).not.toContain(kind);
+});
+
+test('a broadcast workload is checked as an eventually consistent set', () => {
+  const text = edn(...done(0, 'broadcast', 3), ...reads(1, 'nil'), ...reads(1, '[3]'));
+  expect(judged(text).judgement).toMatchObject({ model: 'eventual-set', verdict: 'ok' });
+});

@@ -1,0 +1,49 @@
+/**
+ * Rewrites the recorded histories in their original notations, which state neither model nor initial value.
+ * Inferring both must preserve every verdict.
+ */
+import { existsSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import type { RecordedHistory } from '../../src/engine/index.ts';
+import { judgeRecord } from '../../src/history-io/check.ts';
+import { writeHistories } from '../../src/history-io/write.ts';
+import { read, readOne } from './history-files.ts';
+
+const folder = new URL('../../../shared/histories/', import.meta.url);
+const isThere = existsSync(folder);
+if (!isThere) console.log('skipped: ../shared/histories is absent');
+
+const ednOf = (value: unknown): string =>
+  Array.isArray(value)
+    ? `[${value.map(ednOf).join(' ')}]`
+    : value === null
+      ? 'nil'
+      : JSON.stringify(value);
+
+const asLog = ({ events }: RecordedHistory): string =>
+  events
+    .map(
+      ({ process, type, f, value }) =>
+        `INFO  jepsen.util - ${process}\t:${type}\t:${f}\t${ednOf(value)}`,
+    )
+    .join('\n');
+
+/** Plain Jepsen EDN, without the header comment that our exports add. */
+const asEdn = (history: RecordedHistory): string =>
+  writeHistories([history], 'edn').replace(/^;;.*\n/, '');
+
+test.runIf(isThere).each([
+  ['etcd-even.jsonl', asLog],
+  ['knossos-even.jsonl', asEdn],
+  ['kv-c10.jsonl', asEdn],
+])('%s gives the same first bad events in its original notation', (name, write) => {
+  const lines = readFileSync(new URL(name, folder), 'utf8').trim().split('\n');
+  const verdicts = lines.map((line) => {
+    const { id, firstBad } = JSON.parse(line) as { id: string; firstBad: number | null };
+    const [record] = read(write(readOne(line)));
+    const judged = judgeRecord(record!);
+    const found = judged.kind === 'history' ? judged.judgement.firstBad : judged;
+    return [id, found, firstBad];
+  });
+  expect(verdicts.filter(([, found, known]) => found !== known)).toEqual([]);
+});

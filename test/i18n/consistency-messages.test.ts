@@ -1,0 +1,70 @@
+/** Messages of the consistency panels, in every language. */
+import { describe, expect, it } from 'vitest';
+import { loadJudge } from '../../src/i18n/load-judge.ts';
+import type { JudgeMessages } from '../../src/i18n/load-judge.ts';
+import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
+import { isOnlyTerms } from '../property/field-terms.ts';
+
+const all = await Promise.all(
+  LANGUAGE_CHOICES.map(async ({ id }) => [id, await loadJudge(id)] as const),
+);
+
+/** A sample value for every message parameter. */
+const ANY = {
+  name: 'runs.edn',
+  id: 'run-7',
+  what: 'a queue',
+  model: 'register',
+  ok: 2,
+  violated: 1,
+  unknown: 1,
+  broken: 1,
+  n: 2,
+  of: 5,
+  at: 4_200_000,
+  reads: 3,
+  concurrent: 2,
+  pending: 1,
+  found: 700,
+  expected: 500,
+};
+
+/** Renders every message to a [path, text] pair. */
+function renderAll(node: unknown, path = ''): [path: string, text: string][] {
+  if (typeof node === 'object' && node !== null) {
+    return Object.entries(node).flatMap(([key, child]) => renderAll(child, `${path}.${key}`));
+  }
+  const text = typeof node === 'function' ? (node as (given: typeof ANY) => string)(ANY) : node;
+  return [[path, String(text)]];
+}
+
+describe.each(all)('%s', (language, messages) => {
+  it('has exactly the keys of the English catalogue', () => {
+    const keys = (of: JudgeMessages): string[] => renderAll(of).map(([path]) => path);
+    expect(keys(messages).toSorted()).toEqual(keys(all[0]![1]).toSorted());
+  });
+
+  it('every consistency message renders completely, in the language’s script with Latin digits', () => {
+    for (const [path, text] of renderAll(messages)) {
+      expect(text, path).not.toMatch(/undefined|NaN|\[object|\$\{|[०-९]|विभाजन|बँटवारा/);
+      expect(text.length, path).toBeGreaterThan(1);
+      if (language !== 'hi') expect(text, path).not.toMatch(/[ऀ-ॿ]/);
+      // Technical terms are not translated.
+      else if (!/[tT]erms\./.test(path) && !isOnlyTerms(text)) expect(text, path).toMatch(/[ऀ-ॿ]/);
+    }
+  });
+
+  it('a file’s headline reports its worst verdict', () => {
+    const none = { ok: 0, violated: 0, unknown: 0, broken: 0 };
+    const lines = [
+      messages.headline({ ...none, ok: 3 }),
+      messages.headline({ ...none, ok: 3, unknown: 1 }),
+      messages.headline({ ...none, ok: 3, unknown: 1, broken: 1 }),
+      messages.headline({ ...none, ok: 3, unknown: 1, broken: 1, violated: 1 }),
+    ];
+    expect(new Set(lines).size).toBe(4);
+    expect(lines.map((line) => /\d/.exec(line)?.[0])).toEqual(
+      language === 'en' ? ['3', '1', '1', '1'] : ['3', '4', '5', '6'],
+    );
+  });
+});

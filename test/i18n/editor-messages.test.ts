@@ -1,0 +1,126 @@
+/** The scenario editor's messages in every language, including one problem of each kind. */
+import { describe, expect, it } from 'vitest';
+import type { Problem } from '../../src/store/editor/draft.ts';
+import { openText } from '../../src/store/persistence/documents.ts';
+import { runOfDraft } from '../../src/store/editor/draft.ts';
+import { draftProblemText, refusalText } from '../../src/ui/text/problem-text.ts';
+import { loadEditor } from '../../src/i18n/load-editor.ts';
+import { loadProblems } from '../../src/i18n/load-problems.ts';
+import { LANGUAGE_CHOICES, loadWords } from '../../src/i18n/load.ts';
+import { fibreName } from '../../src/i18n/names.ts';
+import { RICH } from '../links/rich.ts';
+import { isOnlyTerms } from '../property/field-terms.ts';
+
+const all = await Promise.all(
+  LANGUAGE_CHOICES.map(
+    async ({ id }) =>
+      [id, await loadEditor(id), await loadWords(id), await loadProblems(id)] as const,
+  ),
+);
+
+function leaves(node: unknown, path = ''): [path: string, leaf: unknown][] {
+  if (typeof node === 'object' && node !== null) {
+    return Object.entries(node).flatMap(([key, child]) => leaves(child, `${path}.${key}`));
+  }
+  return [[path, node]];
+}
+
+/** A sample value for every message parameter. */
+const ANY = {
+  fields: 'tries',
+  n: 2,
+  reason: '…',
+  place: 'x-1',
+  lon: '72.8',
+  lat: '19.1',
+  what: 'x-1',
+  name: 'x-1',
+  a: 'x-1',
+  b: 'x-2',
+  host: 'x-2',
+  gap: '400 ms',
+  at: '1.2 s',
+  act: 'x',
+  thing: 'x',
+  field: 'y',
+  value: '5 ms',
+  time: '5 ms',
+  half: '5 ms',
+  rare: '9 ms',
+  share: '90',
+  key: '1',
+  cables: 'x-1',
+};
+
+const text = (leaf: unknown): string =>
+  typeof leaf === 'function' ? (leaf as (given: typeof ANY) => string)(ANY) : String(leaf);
+
+const PROBLEMS: readonly Problem[] = [
+  { kind: 'out-of-range', path: 'fibres.1.latency.min', parameters: { expected: '>=1' } },
+  { kind: 'out-of-range', path: 'duration', parameters: { expected: '<=86400000000' } },
+  { kind: 'out-of-range', path: 'fibres.1.loss', parameters: { expected: '<=1' } },
+  { kind: 'out-of-range', path: 'sites.0.id', parameters: { expected: 'id', received: '""' } },
+  { kind: 'out-of-range', path: 'timeline.0.fibres', parameters: { expected: 'some' } },
+  {
+    kind: 'out-of-range',
+    path: 'hosts.0.queue',
+    parameters: { expected: 'whole', received: '0.5' },
+  },
+  { kind: 'wrong-type', path: 'sites.0.lon', parameters: { expected: 'number', received: 'NaN' } },
+  { kind: 'wrong-type', path: 'duration', parameters: { expected: 'number', received: '"x"' } },
+  { kind: 'wrong-type', path: 'hosts', parameters: { expected: 'Array', received: '7' } },
+  { kind: 'unknown-reference', path: 'fibres.1.a', parameters: { what: 'site', id: 'pune' } },
+  { kind: 'unreachable', path: 'services.main.hosts.2', parameters: { id: 'vashi' } },
+  { kind: 'too-many-copies', path: 'services.main.dynamo.n', parameters: { level: 7, of: 5 } },
+  { kind: 'contradicts', path: 'fibres.1.b', parameters: { with: 'fibres.1.a' } },
+  { kind: 'duplicate', path: 'clients.0.id', parameters: { id: 'asha' } },
+  { kind: 'too-busy', path: 'services.main.raft.heartbeat', parameters: { limit: 100_000 } },
+];
+
+describe.each(all)('%s', (language, says, words, problems) => {
+  it('every editor message renders completely, in the language’s script', () => {
+    for (const [path, leaf] of leaves({ ...says, ofKept: says.ofKept('likes') })) {
+      const rendered = text(leaf);
+      expect(rendered, path).not.toMatch(/undefined|NaN|\[object|\$\{|[०-९]|\bRs\b|विभाजन|बँटवारा/);
+      expect(rendered.length, path).toBeGreaterThan(1);
+      if (language !== 'hi') expect(rendered, path).not.toMatch(/[ऀ-ॿ]/);
+      else if (!/\.(moment|names|between)$/.test(path) && !isOnlyTerms(rendered))
+        expect(rendered, path).toMatch(/[ऀ-ॿ]/);
+    }
+  });
+
+  it('every problem kind is described with its field’s label and units', () => {
+    const texts = PROBLEMS.map((problem) =>
+      draftProblemText({ words, says, problems }, RICH, problem),
+    );
+    for (const [i, sentence] of texts.entries()) {
+      const { path, kind } = PROBLEMS[i]!;
+      expect(sentence, kind).not.toMatch(/undefined|NaN|\[object|\?|Array|[<>]=/);
+      // The message uses the field's label, not its JSON path.
+      expect(sentence, kind).not.toContain(path);
+    }
+    expect(texts[0]).toContain('0.001\u00a0ms');
+    expect(texts[1]).toContain('24\u00a0h');
+    expect(texts[2]).toContain('100 %');
+    expect(texts[0]).toContain(says.fields.min);
+  });
+
+  it('a file error gives the field’s label, line and path', () => {
+    const path = `fibres.${RICH.fibres.length - 1}.latency.min`;
+    const fibre = RICH.fibres.at(-1)!;
+    const bad = { ...fibre, latency: { kind: 'uniform', min: 0, max: 5 } };
+    const scenario = { ...RICH, fibres: [...RICH.fibres.slice(0, -1), bad] };
+    for (const [file, field] of [
+      [scenario, path],
+      [{ ...runOfDraft(RICH), scenario }, `scenario.${path}`],
+    ] as const) {
+      const opened = openText(JSON.stringify(file));
+      const rendered = opened.ok ? '' : refusalText({ words, says, problems }, opened.notice);
+      expect(rendered).toContain(says.things.fibres({ name: fibreName(words, fibre.id) }));
+      expect(rendered).toContain(says.fields.min);
+      expect(rendered).toContain('0.001\u00a0ms');
+      expect(rendered.endsWith(`(${field})`)).toBe(true);
+      expect(rendered.toLowerCase().startsWith(`${problems.line({ line: '1' })}: `)).toBe(true);
+    }
+  });
+});

@@ -1,0 +1,210 @@
+/** Messages of the event log, the inspector and the model card, in every language. */
+import { describe, expect, it, vi } from 'vitest';
+import { OTHER_HAPPENINGS } from '../../src/engine/event-log/happenings.ts';
+import { createSimulation, ENGINE_REVISION } from '../../src/engine/index.ts';
+import type { LogEvent, Happening, Intervention, Mode, Run } from '../../src/engine/index.ts';
+import { DYNAMO_NOTES } from '../../src/engine/protocol/dynamo/notes.ts';
+import { CALL_NOTES, RAFT_NOTES } from '../../src/engine/protocol/raft/messages.ts';
+import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
+import { compareDefaults } from '../../src/store/run/as-shipped.ts';
+import { FEED_KINDS, feedKindOf } from '../../src/ui/text/kinds.ts';
+import type { TextContext } from '../../src/ui/text/parts.ts';
+import { placesOf } from '../../src/ui/text/places.ts';
+import { sentenceOf } from '../../src/ui/text/sentence.ts';
+import { PROTOCOL_UI } from '../../src/ui/protocols/index.ts';
+import { loadInside } from '../../src/i18n/load-inside.ts';
+import { LANGUAGE_CHOICES, loadWords } from '../../src/i18n/load.ts';
+import { runOf } from '../engine/runs.ts';
+import { isOnlyTerms } from '../property/field-terms.ts';
+
+vi.setConfig({ testTimeout: 120_000 });
+
+const contexts = await Promise.all(
+  LANGUAGE_CHOICES.map(async ({ id }): Promise<[string, TextContext]> => {
+    const words = await loadWords(id);
+    const scenario = mumbai;
+    return [
+      id,
+      { words, inside: await loadInside(id), scenario, places: placesOf(words, scenario) },
+    ];
+  }),
+);
+
+/** A sample value for every parameter of any event kind. */
+const ANY = {
+  term: 3,
+  votes: 3,
+  to: 1,
+  from: 2,
+  leader: 4,
+  index: 7,
+  id: 0,
+  operation: 0,
+  version: 0,
+  kept: 0,
+  dropped: 0,
+  key: 'wallet',
+  phase: 'write',
+  asked: [0, 1, 2],
+  by: [0, 1],
+  answered: [0],
+  have: 2,
+  of: 5,
+  need: 3,
+  owner: 2,
+  versions: [1, 2],
+  replicas: [1, 2],
+  members: [1, 2],
+  joint: true,
+  peer: 3,
+  keys: ['wallet'],
+  replica: 4,
+  fibre: 1,
+  callee: 'bank-delhi',
+  act: 'take',
+  answer: 'silent',
+  state: 'half-open',
+  service: 0,
+  mode: 'ap',
+  messageClass: 'copy',
+  deed: 'drop',
+  serves: 0,
+  lost: 2,
+  violation: { kind: 'order', operations: [], versions: [], blame: 0, cause: { kind: 'lag' } },
+  write: { version: 0, data: 400, cause: 'crash' },
+};
+/** All `why` values of each event kind. */
+const REASONS: Readonly<Record<string, readonly string[]>> = {
+  'stepped-down': ['higher-term', 'lost-majority', 'removed'],
+  'refused-vote': ['old-term', 'already-voted', 'log-behind', 'hears-leader'],
+  'refused-entries': ['old-term', 'gap', 'conflict'],
+  refused: ['no-leader', 'timed-out'],
+  died: ['cut', 'loss', 'down', 'overload', 'block', 'switch'],
+};
+
+function sample(kind: string, why: string): LogEvent {
+  const happening = { ...ANY, kind, why } as unknown as Happening;
+  return {
+    serial: 1,
+    first: 1,
+    last: 2,
+    count: 2,
+    slot: 0,
+    happening,
+    all: [1, 2],
+    operations: [],
+  };
+}
+
+const ALL = [...RAFT_NOTES, ...CALL_NOTES, ...DYNAMO_NOTES, ...OTHER_HAPPENINGS];
+
+function expectSentence(sentence: string): void {
+  expect(sentence).not.toMatch(/undefined|NaN|\[object|\$\{/);
+  expect(sentence.length).toBeGreaterThan(8);
+}
+
+describe.each(contexts)('%s', (language, context) => {
+  it.each(ALL)('has a sentence and a log category for the event %s', (kind) => {
+    for (const why of REASONS[kind] ?? ['']) {
+      const line = sample(kind, why);
+      expectSentence(sentenceOf(context, line));
+      expect(FEED_KINDS).toContain(feedKindOf(line));
+    }
+  });
+
+  it('renders every log event of real runs in the language’s script', () => {
+    for (const [scenario, mode] of [
+      ['mumbai-island-cut', 'cp'],
+      ['mumbai-island-cut', 'ap'],
+      ['mumbai-island-cut', 'tunable'],
+    ] as const) {
+      const lines = [...linesOf(scenario, mode), ...linesOf(scenario, mode, SWITCHES)];
+      for (const line of lines) {
+        const sentence = sentenceOf(context, line);
+        expectSentence(sentence);
+        expect(/[ऀ-ॿ]/.test(sentence)).toBe(language === 'hi');
+      }
+    }
+  });
+});
+
+const SWITCHES = (['ap', 'cp'] as const).map((mode, i): Intervention => ({
+  kind: 'switch',
+  at: 10_500_000 + 500_000 * i,
+  service: 'main',
+  mode,
+}));
+
+const known = new Map<string, readonly LogEvent[]>();
+function linesOf(
+  scenario: string,
+  mode: Mode,
+  interventions: Intervention[] = [],
+): readonly LogEvent[] {
+  const name = `${scenario} ${mode} ${interventions.length}`;
+  const run: Run = {
+    scenario,
+    mode,
+    settings: [],
+    seed: 3,
+    interventions,
+    engineRevision: ENGINE_REVISION,
+  };
+  let lines = known.get(name);
+  if (!lines) {
+    const simulation = createSimulation(run);
+    simulation.runUntil(12_000_000);
+    lines = simulation.chronicle;
+    known.set(name, lines);
+  }
+  return lines;
+}
+
+describe('comparison with upstream defaults', () => {
+  it.each(contexts)(
+    '%s has distinct texts for the simulator’s and the upstream values in each mode',
+    (_, { inside }) => {
+      for (const mode of ['cp', 'ap', 'tunable'] as const) {
+        const [beside] = compareDefaults(runOf({ mode }));
+        const [ours, shipped] = (['ours', 'shipped'] as const).map((whose) =>
+          PROTOCOL_UI[beside![whose].model.protocol]!.values(inside, beside![whose], whose),
+        );
+        for (const { id } of beside!.originals) {
+          expect(ours![id], id).not.toMatch(/^$|undefined|NaN/);
+          expect(shipped![id], id).not.toMatch(/^$|undefined|NaN/);
+          expect(shipped![id], id).not.toBe(ours![id]);
+        }
+      }
+    },
+  );
+});
+
+describe('inspector catalogues', () => {
+  /** Flattens a catalogue to [path, message] pairs. */
+  function leaves(node: unknown, path = ''): [path: string, leaf: unknown][] {
+    if (typeof node === 'object' && node !== null) {
+      return Object.entries(node).flatMap(([key, child]) => leaves(child, `${path}.${key}`));
+    }
+    return [[path, node]];
+  }
+  const all = contexts.map(([id, { inside }]) => [id, leaves(inside)] as const);
+  const shape = (of: readonly (readonly [string, unknown])[]): string[] =>
+    of.map(([path, leaf]) => `${path}: ${typeof leaf}`).toSorted();
+
+  it.each(all)('%s has exactly the keys and value types of English', (_, messages) => {
+    expect(shape(messages)).toEqual(shape(all[0]?.[1] ?? []));
+  });
+
+  it('Hindi uses Devanagari with Latin digits; other languages use no Devanagari', () => {
+    for (const [id, messages] of all) {
+      for (const [path, leaf] of messages) {
+        if (typeof leaf !== 'string') continue;
+        expect(leaf, path).not.toMatch(/[०-९]|\bRs\b|विभाजन|बँटवारा/);
+        if (id !== 'hi') expect(leaf, path).not.toMatch(/[ऀ-ॿ]/);
+        // Names of protocols, modes and systems are not translated.
+        else if (!/protocols|modes|whose/.test(path) && !isOnlyTerms(leaf))
+          expect(leaf, path).toMatch(/[ऀ-ॿ]/);
+      }
+    }
+  });
+});

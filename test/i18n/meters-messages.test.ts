@@ -1,0 +1,78 @@
+/** Messages of the metric detail drawers, in every language. */
+import { describe, expect, it } from 'vitest';
+import { loadMeters } from '../../src/i18n/load-meters.ts';
+import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
+import { isOnlyTerms } from '../property/field-terms.ts';
+
+const all = await Promise.all(
+  LANGUAGE_CHOICES.map(async ({ id }) => [id, leaves(await loadMeters(id))] as const),
+);
+
+/** Flattens a catalogue to [path, message] pairs. */
+function leaves(node: unknown, path = ''): [path: string, leaf: unknown][] {
+  if (typeof node === 'object' && node !== null) {
+    return Object.entries(node).flatMap(([key, child]) => leaves(child, `${path}.${key}`));
+  }
+  return [[path, node]];
+}
+
+const MICROS = 4_200_000;
+/** A sample value for every message parameter. */
+const ANY = {
+  place: 'Worli',
+  cut: true,
+  answered: 3,
+  of: 5,
+  bad: 1,
+  fresh: 2,
+  since: MICROS,
+  contradictions: 1,
+  n: 2,
+  kind: 'x',
+  from: MICROS,
+  to: MICROS,
+  behind: MICROS,
+  versions: 2,
+  at: MICROS,
+  copies: 2,
+  records: 1,
+  record: 'wallet',
+  places: 'Worli',
+  items: ['Worli', 'BKC'],
+  after: MICROS,
+  took: MICROS,
+  holder: 'Worli',
+  owner: 'BKC',
+  who: 'Asha',
+  amount: 400,
+  each: '4.2',
+  held: 3,
+  broken: 1,
+  shown: '₹600',
+  other: 'Ravi',
+  name: 'Worli',
+  value: '3',
+};
+
+const text = (leaf: unknown): string =>
+  typeof leaf === 'function' ? (leaf as (given: typeof ANY) => string)(ANY) : String(leaf);
+
+describe.each(all)('%s', (language, messages) => {
+  it('has exactly the keys and value types of English', () => {
+    const shape = (of: typeof messages): string[] =>
+      of.map(([path, leaf]) => `${path}: ${typeof leaf}`).toSorted();
+    expect(shape(messages)).toEqual(shape(all[0]?.[1] ?? []));
+  });
+
+  it('every metrics message renders completely, in the language’s script with Latin digits and ₹', () => {
+    for (const [path, leaf] of messages) {
+      const rendered = text(leaf);
+      expect(rendered, path).not.toMatch(/undefined|NaN|\[object|\$\{|[०-९]|\bRs\b|विभाजन|बँटवारा/);
+      expect(rendered.length, path).toBeGreaterThan(1);
+      if (language !== 'hi') expect(rendered, path).not.toMatch(/[ऀ-ॿ]/);
+      // Technical terms and bare values are not translated.
+      else if (!/[tT]erm$|\.(moment|span|named)$/.test(path) && !isOnlyTerms(rendered))
+        expect(rendered, path).toMatch(/[ऀ-ॿ]/);
+    }
+  });
+});

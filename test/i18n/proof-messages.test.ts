@@ -1,0 +1,110 @@
+/** Messages of the "See why" explanation, in every language. */
+import { describe, expect, it } from 'vitest';
+import { loadProof } from '../../src/i18n/load-proof.ts';
+import type { OperationLabel } from '../../src/i18n/load-proof.ts';
+import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
+import { isOnlyTerms } from '../property/field-terms.ts';
+
+const all = await Promise.all(
+  LANGUAGE_CHOICES.map(async ({ id }) => [id, await loadProof(id)] as const),
+);
+
+/** Flattens a catalogue to [path, message] pairs. */
+function leaves(node: unknown, path = ''): [path: string, leaf: unknown][] {
+  if (typeof node === 'object' && node !== null) {
+    return Object.entries(node).flatMap(([key, child]) => leaves(child, `${path}.${key}`));
+  }
+  return [[path, node]];
+}
+
+const MICROS = 4_200_000;
+const operationLabel = (who: string, more: Partial<OperationLabel> = {}): OperationLabel => ({
+  who,
+  f: 'pay',
+  brief: false,
+  amount: null,
+  at: null,
+  ...more,
+});
+
+/** A sample value for every message parameter. */
+const ANY = {
+  a: operationLabel('Asha'),
+  b: operationLabel('Ravi'),
+  c: operationLabel('Lata', { f: 'check' }),
+  who: 'Asha',
+  reader: 'Ravi',
+  amount: 400,
+  f: 'pay',
+  because: ['Asha', 'Ravi'],
+  left: 100,
+  lost: 1,
+  what: 'lamps',
+  paid: 270,
+  had: 90,
+  below: 180,
+  sees: 100,
+  shown: 500,
+  told: 100,
+  at: MICROS,
+  lag: MICROS,
+  after: MICROS,
+  event: '12',
+  id: '3',
+  fibre: 'Airoli',
+  fibres: ['Airoli', 'harbour'],
+  holder: 'Worli',
+  place: 'BKC',
+  from: 'Worli',
+  to: 'BKC',
+  n: 2,
+  of: 3,
+  have: 2,
+  need: 3,
+};
+
+const render = (path: string, leaf: unknown): string => {
+  // In the fineIf messages, `b` is a client's name, not an operation label.
+  const given = path.startsWith('.fineIf') ? { ...ANY, b: 'Ravi' } : ANY;
+  return typeof leaf === 'function' ? (leaf as (p: typeof given) => string)(given) : String(leaf);
+};
+
+describe.each(all)('%s', (language, catalogue) => {
+  const messages = leaves(catalogue);
+
+  it('has exactly the keys and value types of English', () => {
+    const shape = (of: typeof messages): string[] =>
+      of.map(([path, leaf]) => `${path}: ${typeof leaf}`).toSorted();
+    expect(shape(messages)).toEqual(shape(leaves(all[0]![1])));
+  });
+
+  it('every explanation message renders completely, in the language’s script with Latin digits and ₹', () => {
+    for (const [path, leaf] of messages) {
+      const text = render(path, leaf);
+      expect(text, path).not.toMatch(/undefined|NaN|\[object|\$\{|[०-९]|\bRs\b|विभाजन|बँटवारा/);
+      expect(text.length, path).toBeGreaterThan(1);
+      if (language !== 'hi') expect(text, path).not.toMatch(/[ऀ-ॿ]/);
+      else if (!isOnlyTerms(text)) expect(text, path).toMatch(/[ऀ-ॿ]/);
+    }
+  });
+
+  it('an ordering message distinguishes two payments of one client by amount or time', () => {
+    const [a, b] = [
+      operationLabel('Asha', { amount: 300 }),
+      operationLabel('Asha', { amount: 400 }),
+    ];
+    const text = catalogue.must.after({ a, b, because: ['x'] });
+    expect(text).toMatch(/Asha.*₹300.*Asha.*₹400/);
+    const at = { at: 1_250_000 };
+    expect(catalogue.must.after({ a: operationLabel('Asha', at), b, because: ['x'] })).toContain(
+      '1.25\u00a0s',
+    );
+  });
+
+  it('a cause message names a single cut link but only counts many', () => {
+    const fibres = ['one', 'two', 'three', 'four'];
+    const missed = { who: 'Asha', amount: 400, reader: 'Ravi', holder: 'Worli', place: 'BKC' };
+    expect(catalogue.cause.unsent({ ...missed, fibres })).toMatch(/^4 /);
+    expect(catalogue.cause.unsent({ ...missed, fibres: ['Airoli'] })).toContain('Airoli');
+  });
+});

@@ -1,0 +1,76 @@
+/** Messages of the timeline panel, in every language. */
+import { describe, expect, it } from 'vitest';
+import { loadTime } from '../../src/i18n/load-time.ts';
+import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
+import { isOnlyTerms } from '../property/field-terms.ts';
+
+const all = await Promise.all(
+  LANGUAGE_CHOICES.map(async ({ id }) => [id, await loadTime(id)] as const),
+);
+
+/** Flattens a catalogue to [path, message] pairs. */
+function leaves(node: unknown, path = ''): [path: string, leaf: unknown][] {
+  if (typeof node === 'object' && node !== null) {
+    return Object.entries(node).flatMap(([key, child]) => leaves(child, `${path}.${key}`));
+  }
+  return [[path, node]];
+}
+
+const MICROS = 4_200_000;
+/** A sample value for every message parameter. Names are digits, which are valid in any script. */
+const ANY = {
+  at: MICROS,
+  of: MICROS,
+  by: -200_000,
+  acts: ['1', '2'],
+  missing: ['1'],
+  act: '1',
+  name: '1',
+  rule: '1',
+  who: '1',
+  seed: 8,
+  n: 2,
+  number: 3,
+  here: 1,
+  there: 2,
+  amount: 400,
+  value: 400,
+};
+
+const render = (leaf: unknown): string =>
+  typeof leaf === 'function' ? (leaf as (p: typeof ANY) => string)(ANY) : String(leaf);
+
+/** Messages that contain only numbers and parameters. */
+const WORDLESS = /^\.called\.(rule|seed)$/;
+
+describe.each(all)('%s', (language, catalogue) => {
+  const messages = leaves(catalogue);
+
+  it('has exactly the keys and value types of English', () => {
+    const shape = (of: typeof messages): string[] =>
+      of.map(([path, leaf]) => `${path}: ${typeof leaf}`).toSorted();
+    expect(shape(messages)).toEqual(shape(leaves(all[0]![1])));
+  });
+
+  it('every timeline message renders completely, in the language’s script with Latin digits and ₹', () => {
+    for (const [path, leaf] of messages) {
+      const text = render(leaf);
+      expect(text, path).not.toMatch(/undefined|NaN|\[object|\$\{|[०-९]|\bRs\b|विभाजन|बँटवारा/);
+      expect(text.length, path).toBeGreaterThan(1);
+      if (language !== 'hi') expect(text, path).not.toMatch(/[ऀ-ॿ]/);
+      else if (!WORDLESS.test(path) && !isOnlyTerms(text)) expect(text, path).toMatch(/[ऀ-ॿ]/);
+    }
+  });
+
+  it('timeline messages distinguish earlier from later and singular from plural', () => {
+    expect(catalogue.called.moved({ act: '1', by: -200_000 })).not.toBe(
+      catalogue.called.moved({ act: '1', by: 200_000 }),
+    );
+    for (const sort of Object.values(catalogue.comparison.sorts)) {
+      const one = sort({ number: 2, n: 1 });
+      const three = sort({ number: 2, n: 3 });
+      expect(three).toContain('3');
+      expect(three.replace('3 ', '')).not.toBe(one);
+    }
+  });
+});

@@ -1,0 +1,108 @@
+/** For every non-monetary value kind, no message may mention money. */
+import { describe, expect, test } from 'vitest';
+import { valueNouns } from '../../src/i18n/datatypes/en.ts';
+import { wordsAbout } from '../../src/i18n/datatypes/page/index.ts';
+import type { ValueKind } from '../../src/i18n/datatypes/record.ts';
+import { loadInside } from '../../src/i18n/load-inside.ts';
+import { loadCompareMessages } from '../../src/i18n/load-compare.ts';
+import { loadMeters } from '../../src/i18n/load-meters.ts';
+import { loadPanels } from '../../src/i18n/load-panels.ts';
+import { loadProof } from '../../src/i18n/load-proof.ts';
+import { loadPresenterMessages } from '../../src/i18n/load-presenter.ts';
+import { loadShare } from '../../src/i18n/load-share.ts';
+import { loadSpaceTime } from '../../src/i18n/load-space-time.ts';
+import { loadTime } from '../../src/i18n/load-time.ts';
+import { LANGUAGE_CHOICES, loadWords } from '../../src/i18n/load.ts';
+import type { Language } from '../../src/i18n/load.ts';
+
+const MONEY =
+  /₹|rupee|\bpa(?:y|ys|id|ying|yments?)\b|balance|wallet|deposit|paise|पेमेंट|बैलेंस|वॉलेट|डिपॉज़िट|पैसे/iu;
+
+/**
+ * Exempt messages: the opening tour is always about a wallet, and only payments between banks are returned,
+ * debited and credited.
+ */
+const OF_MONEY =
+  /^page\.(?:opening|bets|doors)\b|^proof\.why\.returned$|^feed\.says\.calls\.acts\./;
+
+const ACTOR = {
+  who: 'Asha',
+  f: 'write',
+  brief: false,
+  amount: 4,
+  at: null,
+  toString: () => 'Asha',
+};
+const SHARE = { need: 2, of: 3, where: 'anywhere' };
+const LISTS = [
+  'places',
+  'because',
+  'fibres',
+  'systems',
+  'sides',
+  'items',
+  'missing',
+  'bugs',
+  'acts',
+];
+const BY_NAME: Readonly<Record<string, unknown>> = {
+  ...Object.fromEntries(LISTS.map((name) => [name, ['Worli', 'BKC']])),
+  ...Object.fromEntries(['a', 'b', 'c', 'who', 'name', 'reader'].map((name) => [name, ACTOR])),
+  f: 'write',
+  lamp: 'crashed',
+  wallets: false,
+  groups: [{ places: ['Worli'], copies: 2, of: 5 }],
+  reads: SHARE,
+  writes: SHARE,
+};
+
+/** Message parameters: 2 for any name that BY_NAME does not list. */
+const ANYTHING = new Proxy(BY_NAME, { get: (known, name) => known[String(name)] ?? 2 });
+
+function sentences(node: unknown, path: string): [path: string, text: string][] {
+  if (typeof node === 'object' && node !== null)
+    return Object.entries(node).flatMap(([key, child]) => sentences(child, `${path}.${key}`));
+  const text = typeof node === 'function' ? (node as (p: unknown) => unknown)(ANYTHING) : node;
+  return [[path, String(text)]];
+}
+
+async function messagesFor(language: Language, name: ValueKind): Promise<[string, string][]> {
+  const catalogues = {
+    page: await wordsAbout(await loadWords(language), language, name),
+    proof: await loadProof(language, name),
+    lanes: await loadCompareMessages(language, name),
+    feed: (await loadInside(language, name)).feed,
+    meters: await loadMeters(language, name),
+    time: await loadTime(language, name),
+    'space-time': await loadSpaceTime(language, name),
+    room: await loadPresenterMessages(language, name),
+    about: (await loadPanels(language, name)).about.act,
+    lent: (await loadShare(language, name)).lent,
+  };
+  return Object.entries(catalogues).flatMap(([path, all]) => sentences(all, path));
+}
+
+const others = (Object.keys(valueNouns) as ValueKind[]).filter((name) => name !== 'rupees');
+
+describe.each(LANGUAGE_CHOICES.map(({ id }) => id))('%s', (language) => {
+  test.each(others)('messages about %s never mention money', async (name) => {
+    const wrong = (await messagesFor(language, name)).filter(
+      ([path, text]) => !OF_MONEY.test(path) && (MONEY.test(text) || /undefined|\$\{/.test(text)),
+    );
+    expect(wrong).toEqual([]);
+  });
+
+  test('messages about rupees use the ₹ sign', async () => {
+    const texts = (await messagesFor(language, 'rupees')).map(([, text]) => text);
+    expect(texts.filter((text) => text.includes('₹')).length).toBeGreaterThan(50);
+  });
+});
+
+test.each([
+  ['en', '2 people liked it, and the count went up by 1.'],
+  ['hi-Latn', '2 logon ne like kiya, count 1 hi badha.'],
+  ['hi', '2 लोगों ने लाइक किया, गिनती 1 ही बढ़ी।'],
+] as const)('a lost update on likes is worded in likes, in %s', async (id, text) => {
+  const { verdict } = await wordsAbout(await loadWords(id), id, 'likes');
+  expect(verdict.paidFrom({ paid: 2, had: 1 })).toBe(text);
+});

@@ -1,0 +1,31 @@
+/** Each violation names a reader and a version that the reader missed but could have seen. */
+import * as fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { eventsOf } from '../../src/engine/history/recorder.ts';
+import { INITIAL, LinearizabilityChecker } from '../../src/engine/index.ts';
+import { readerOf } from '../../src/engine/measure/violation-subject.ts';
+import { historyOf } from './history-records.ts';
+
+test('a violation’s reader saw another version, and the missed write began before the reply', () => {
+  const counts = { fork: 0, stale: 0, backwards: 0, order: 0 };
+  const numbers = fc.array(fc.nat(1_000_000), { minLength: 40, maxLength: 200, size: 'max' });
+  fc.assert(
+    fc.property(numbers, (ns) => {
+      const history = historyOf(ns);
+      const checker = new LinearizabilityChecker();
+      for (const event of eventsOf(history.records)) {
+        const violation = checker.push(event);
+        if (!violation || violation.kind === 'thin-air') continue;
+        counts[violation.kind]++;
+        const { reader, missed } = readerOf(violation, history, () => undefined);
+        expect(reader?.seen).toBeDefined();
+        expect(missed).toBeDefined();
+        expect(reader!.seen!.id).not.toBe(missed);
+        if (missed === INITIAL) continue;
+        expect(history.operation(missed!)!.invokedIndex).toBeLessThan(reader!.finishedIndex);
+      }
+    }),
+    { numRuns: 1000 },
+  );
+  expect(Math.min(...Object.values(counts))).toBeGreaterThan(10);
+});

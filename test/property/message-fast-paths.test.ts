@@ -1,0 +1,81 @@
+/** The kernel's fast paths for messages give the same results as the general path. */
+import { expect, test } from 'vitest';
+import { createSimulation } from '../../src/engine/index.ts';
+import type { Run } from '../../src/engine/index.ts';
+import type { Observer } from '../../src/engine/kernel/ports.ts';
+import { drawRun } from '../../src/engine/swarm/draw.ts';
+import { DEFAULT_PROFILE } from '../../src/engine/swarm/profile.ts';
+import { ms, pay, runOf } from '../engine/runs.ts';
+
+const SEEDS = process.env['PROVE'] ? 100 : 6;
+const RUNS: readonly Run[] = [
+  runOf({ scenario: 'india-dc-cut', mode: 'cp' }),
+  runOf({ scenario: 'india-dc-cut', mode: 'tunable' }),
+  ...Array.from({ length: SEEDS }, (_, seed) => drawRun(seed + 1, DEFAULT_PROFILE)),
+];
+const UNTIL = 15_000_000;
+
+test('lazily computed routes equal eagerly planned ones', () => {
+  const flown = (run: Run, watching: Parameters<typeof createSimulation>[1]): string[] => {
+    const simulation = createSimulation(run, { measured: false, ...watching });
+    const seen: string[] = [];
+    for (let time = 0; time <= UNTIL; time += 503_000) {
+      simulation.runUntil(time);
+      for (const { id, route, dueAt, death } of simulation.clone().flights(100_000))
+        seen.push(JSON.stringify({ id, route, dueAt, death }));
+    }
+    return [...seen, simulation.traceHash()];
+  };
+  for (const run of RUNS) {
+    // Recording draws forces every route to be planned eagerly.
+    expect(flown(run, {})).toEqual(flown(run, { recorder: () => undefined }));
+  }
+});
+
+/** Checks each `protocol.numbers` result against the message's fields and returns the kinds covered. */
+function checkNumbers(run: Run, until: number): string[] {
+  const covered = new Set<string>();
+  const wrong: unknown[] = [];
+  const simulation = createSimulation(run, {
+    measured: false,
+    observers: (replicas) => {
+      const observer: Observer = {
+        clone: () => observer,
+        stepped(_now, slot, input) {
+          if (input.kind !== 'deliver') return;
+          const { message } = input;
+          const numbers = replicas()[slot]!.protocol.numbers?.(message);
+          if (!numbers) return;
+          covered.add(message.kind);
+          const own = Object.values<unknown>(message).filter(
+            (field) => typeof field === 'number' || field === true,
+          );
+          if (String(numbers) !== String(own.map(Number))) wrong.push(message);
+        },
+      };
+      return [observer];
+    },
+  });
+  simulation.runUntil(until);
+  expect(wrong.slice(0, 3)).toEqual([]);
+  return [...covered].toSorted();
+}
+
+const AGES = [{ path: 'services.main.dynamo.age', value: true }];
+
+test.each([
+  ['cp', [], ['append-entries', 'append-entries-reply']],
+  ['tunable', [], ['copy', 'copy-ack', 'heartbeat', 'read-reply', 'read-request']],
+  ['tunable', AGES, ['copy', 'copy-ack', 'read-request']],
+] as const)(
+  'protocol.numbers lists a message’s numeric fields, under %s %j',
+  (mode, settings, kinds) => {
+    const interventions = [pay(ms(1500), 'asha', 10)];
+    const covered = checkNumbers(runOf({ mode, settings: [...settings], interventions }), ms(2000));
+    expect(covered).toEqual(expect.arrayContaining([...kinds]));
+  },
+);
+
+test('protocol.numbers is correct for all seven message kinds in random runs', () => {
+  expect(new Set(RUNS.flatMap((run) => checkNumbers(run, UNTIL))).size).toBe(7);
+});

@@ -1,0 +1,366 @@
+/** The three language catalogues: matching keys, number formats and banned words. */
+import * as fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { loadTexts } from '../../src/ui/base/load-system.ts';
+import type { PanelMenuRows } from '../../src/ui/panels/panel-types.ts';
+import { count, duration, factor, list, moment, rupees } from '../../src/i18n/format.ts';
+import { loadBugMessages } from '../../src/i18n/load-bugs.ts';
+import { loadPanels } from '../../src/i18n/load-panels.ts';
+import { loadProblems } from '../../src/i18n/load-problems.ts';
+import { loadShare } from '../../src/i18n/load-share.ts';
+import { loadTunable } from '../../src/i18n/load-tunable.ts';
+import { LANGUAGE_CHOICES, loadWords } from '../../src/i18n/load.ts';
+import type { Language } from '../../src/i18n/load.ts';
+import { groupName, personName, placeName } from '../../src/i18n/names.ts';
+import { problemText } from '../../src/i18n/problems.ts';
+import { isOnlyTerms } from './field-terms.ts';
+
+const MICROS = 4_200_000;
+
+/** A sample value for every message parameter. */
+const PARAMETERS = {
+  payer: 'Asha',
+  term: 3,
+  clients: 12,
+  refused: 2,
+  unknown: 1,
+  said: '₹100',
+  right: '₹200',
+  reader: 'Ravi',
+  name: 'Asha',
+  who: 'Asha',
+  a: 'Asha',
+  b: 'Ravi',
+  place: 'Worli',
+  cut: 'Island city',
+  holder: 'Nariman Point',
+  without: 'South',
+  goesOn: 'north',
+  fibre: 'harbour',
+  via: 'Vashi',
+  joins: 'south',
+  by: 'harbour',
+  cable: 'harbour',
+  what: 'harbour',
+  system: 'Raft',
+  hash: '3fa9',
+  factor: '1/25',
+  millis: '40 ms',
+  reason: 'Why.',
+  address: 'school.example',
+  field: 'sites',
+  limit: '64',
+  level: '7',
+  expected: 'text',
+  received: 'number',
+  id: 'x',
+  with: 'other',
+  key: 'k',
+  service: 'bank',
+  act: 'take',
+  value: '₹500',
+  lamp: 'crashed',
+  leads: true,
+  stale: true,
+  differences: ['reads ask the nearest replicas'],
+  groups: [{ places: ['Worli', 'BKC'], copies: 2, of: 5 }],
+  amount: 400,
+  sees: 500,
+  left: 200,
+  decide: 3,
+  cannot: 2,
+  of: 5,
+  age: MICROS,
+  after: MICROS,
+  lag: MICROS,
+  early: MICROS,
+  since: MICROS,
+  first: MICROS,
+  at: MICROS,
+  from: MICROS,
+  to: MICROS,
+  extra: 9000,
+  now: MICROS,
+  was: MICROS,
+  have: 2,
+  need: 3,
+  pending: 1,
+  answers: 4,
+  paid: 700,
+  had: 500,
+  shown: 500,
+  made: 100,
+  saw: 500,
+  later: 600,
+  told: 100,
+  contradictions: 1,
+  answered: 3,
+  bad: 1,
+  seed: 7,
+  reached: MICROS,
+  n: 2,
+  length: 1234,
+  copies: 2,
+  count: 2,
+  fresh: 2,
+  cables: 2,
+  balance: 500,
+  behind: MICROS,
+  parts: 3,
+  write: 3,
+  read: 3,
+  repaired: true,
+  rule: 'Always',
+  rules: 'Always',
+  where: 'own-region',
+  shared: 1,
+  extent: 'atLeast',
+  ifCut: 'If',
+  clauses: 'all can',
+  side: 'South',
+  standIns: 1,
+  can: 'both',
+  many: true,
+  again: false,
+  every: MICROS,
+  time: MICROS,
+  times: 2,
+  own: 'QUORUM',
+  newer: true,
+  writes: { need: 2, of: 3, where: 'own-region' },
+  reads: { need: 2, of: 3, where: 'every-region' },
+  tellings: 'all',
+  cities: 3,
+  listed: 3,
+  whole: 3,
+  as: 'list',
+  items: ['sweets', 'lamps'],
+  lowest: 8000,
+  highest: 8100,
+  announced: 2,
+  arrived: 0,
+  names: 'Worli and BKC',
+  works: 3,
+  tooFew: true,
+  places: 5,
+  bugs: ['no-dedupe'],
+  line: '31',
+  column: '4',
+  found: 'None',
+  most: '64 entries',
+  km: '1,148 km',
+  least: '5.6 ms',
+  given: '0.015 ms',
+  perhaps: '15 ms',
+  values: 'cp, ap',
+  editor: 'x',
+  others: '2',
+  // Parameters of the result summaries of the example systems.
+  likes: 8100,
+  lost: 0,
+  seats: 90,
+  sold: 270,
+  short: 180,
+  apart: 60,
+  silent: 20,
+  wrong: 9,
+  looks: 60,
+  old: 9,
+  lasted: MICROS,
+  asked: 4,
+  werePending: 2,
+  paidLate: 1,
+  returnedLate: 1,
+  lastKnownAt: MICROS,
+  turnedAway: 1,
+  medianMs: 250,
+  othersAnswered: 1,
+  meera: 4700,
+  divya: 5300,
+  took: MICROS,
+  median: MICROS,
+  walletAsked: 4,
+  walletPaid: 3,
+  cardAsked: 4,
+  cardPaid: 3,
+  neftAsked: 4,
+  neftPaid: 3,
+  wallets: 50,
+  tried: 2,
+  belowZero: 2,
+  owed: 100,
+  forgotten: 200,
+  neverTaken: 200,
+  shopLacks: 300,
+  waited: MICROS,
+};
+
+type Leaf = string | ((parameters: typeof PARAMETERS) => string);
+
+/** Renders every message, passing PARAMETERS to those that are functions. */
+function sentences(node: unknown, path = ''): [path: string, kind: string, text: string][] {
+  if (typeof node === 'object' && node !== null) {
+    return Object.entries(node).flatMap(([key, child]) =>
+      sentences(child, path === '' ? key : `${path}.${key}`),
+    );
+  }
+  const leaf = node as Leaf;
+  return [[path, typeof leaf, typeof leaf === 'string' ? leaf : leaf(PARAMETERS)]];
+}
+
+/** The labels that open each panel, from its folder's rows.ts. */
+const folders = import.meta.glob<{ readonly rows: PanelMenuRows }>(
+  '../../src/ui/panels/*/rows.ts',
+  {
+    eager: true,
+  },
+);
+const rows = Object.values(folders).flatMap((folder) => Object.entries(folder.rows));
+
+const all = await Promise.all(
+  LANGUAGE_CHOICES.map(
+    async ({ id }) =>
+      [
+        id,
+        sentences({
+          ...(await loadWords(id)),
+          tunablePanel: await loadTunable(id),
+          ...(await loadPanels(id)),
+          mistakes: await loadBugMessages(id),
+          problems: await loadProblems(id),
+          share: await loadShare(id),
+          systems: await loadTexts(id),
+          rows: Object.fromEntries(rows.map(([panel, { label }]) => [panel, label[id]])),
+        }),
+      ] as const,
+  ),
+);
+const of = (id: Language) => all.find(([language]) => language === id)?.[1] ?? [];
+
+describe('catalogues', () => {
+  it.each(all)('%s has exactly the keys and value types of English', (_, messages) => {
+    const shape = messages.map(([path, kind]) => `${path}: ${kind}`).toSorted();
+    expect(shape).toEqual(
+      of('en')
+        .map(([path, kind]) => `${path}: ${kind}`)
+        .toSorted(),
+    );
+  });
+
+  it.each(all)('every %s message renders non-empty with all parameters filled', (_, messages) => {
+    for (const [path, , text] of messages) {
+      expect(text, path).not.toMatch(/undefined|NaN|\[object|\$\{/);
+      if (path !== 'map.statements.none') expect(text.trim(), path).not.toBe('');
+    }
+  });
+
+  it.each(all)('%s uses Latin digits and the rupee sign only', (_, messages) => {
+    for (const [path, , text] of messages) {
+      expect(text, path).not.toMatch(/[०-९]/);
+      expect(text, path).not.toMatch(/\bRs\b|INR/);
+    }
+  });
+
+  it('Hindi uses Devanagari, and the word कट for a partition', () => {
+    const text = of('hi')
+      .map(([, , sentence]) => sentence)
+      .join('\n');
+    expect(text).not.toMatch(/विभाजन|बँटवारा|बंटवारा/);
+    expect(text).toContain('कट');
+    const latin = of('hi').filter(([, , sentence]) => !/[ऀ-ॿ]/.test(sentence));
+    // Names, technical terms and bare values are not translated.
+    const panelTerms =
+      /^(mistakes\.(title|on)|tunablePanel\.(title|write|read|waits|legend\.\w+|\w+Term))$/;
+    for (const [path] of latin.filter(
+      ([each, , rendered]) => !panelTerms.test(each) && !isOnlyTerms(rendered),
+    )) {
+      expect(path).toMatch(
+        /^(bar\.(un|re)do|app\.name|places\.bkc|rules\.\w+\.(term|system|choice)|keys\.names|tunablePanel\.of|opening\.letters\.\d\.(term|letter)|meters\.(ratio|\w+Term)|outcome\.sees|map\.(answer|brief|leader|groupCount|statements\.none)|operations\.at|keys\.list\.(un|re)do|about\.(seed|rule|replicas|act\.fault))/,
+      );
+    }
+  });
+
+  it('Hinglish and English use Latin script, except for the app’s other name and the language button', () => {
+    for (const id of ['en', 'hi-Latn'] as const) {
+      const devanagari = of(id).filter(([, , text]) => /[ऀ-ॿ]/.test(text));
+      expect(devanagari.map(([path]) => path).toSorted()).toEqual([
+        'app.otherName',
+        'language.short',
+      ]);
+    }
+  });
+
+  it('the opening is translated into Hindi and Hinglish', () => {
+    const english = new Map(of('en').map(([path, , text]) => [path, text]));
+    for (const id of ['hi-Latn', 'hi'] as const) {
+      const beats = of(id).filter(([path]) =>
+        /^opening\.(?!letters\.\d\.(term|letter))/.test(path),
+      );
+      for (const [path, , text] of beats) expect(text, path).not.toBe(english.get(path));
+    }
+  });
+});
+
+describe('message formatting', () => {
+  it('groups digits in the Indian style (lakh, crore)', () => {
+    expect(rupees(100_000)).toBe('₹1,00,000');
+    expect(rupees(12_345_678)).toBe('₹1,23,45,678');
+    expect(rupees(-400)).toBe('-₹400');
+  });
+
+  it('groups any amount without changing its digits', () => {
+    fc.assert(
+      fc.property(fc.integer({ min: 0, max: 1e12 }), (amount) => {
+        const text = count(amount);
+        expect(Number(text.replaceAll(',', ''))).toBe(amount);
+        expect(text).toMatch(/^\d{1,2}(,\d{2})*(,\d{3})$|^\d{1,3}$/);
+      }),
+    );
+  });
+
+  it('joins a number and its unit with a non-breaking space', () => {
+    expect(duration(40_000)).toBe('40\u00a0ms');
+    expect(duration(999_600)).toBe('1.0\u00a0s');
+    expect(duration(4_200_000)).toBe('4.2\u00a0s');
+    expect(duration(60_000_000)).toBe('60.0\u00a0s');
+    expect(duration(90_000_000)).toBe('90.0\u00a0s');
+    expect(duration(600_000_000)).toBe('10\u00a0min');
+    expect(duration(10_800_000_000)).toBe('3\u00a0h');
+    expect(moment(14_060_000)).toBe('14.1\u00a0s');
+    expect(factor(0.04)).toBe('1/25');
+    expect(factor(10)).toBe('10x');
+  });
+
+  it('joins list items with commas and a conjunction', () => {
+    expect(list([], 'and')).toBe('');
+    expect(list(['a'], 'and')).toBe('a');
+    expect(list(['a', 'b', 'c'], 'and')).toBe('a, b and c');
+  });
+});
+
+describe('display names', () => {
+  it('come from the catalogue, fall back to the id, and ignore prototype properties', async () => {
+    const words = await loadWords('hi');
+    expect(placeName(words, 'worli')).toBe('वर्ली');
+    expect(placeName(words, 'pune')).toBe('pune');
+    expect(placeName(words, 'constructor')).toBe('constructor');
+    expect(personName(words, 'customer-7')).toBe('ग्राहक 7');
+    expect(groupName(words, 'south')).toBe('साउथ');
+    expect(groupName(words, 'worli+bkc')).toBe('वर्ली और BKC');
+  });
+});
+
+describe('problem messages', () => {
+  it('include the field and parameters, even for an unknown kind', async () => {
+    const problems = await loadProblems('en');
+    const rendered = (kind: string, field: string, parameters = {}) =>
+      problemText(problems, { kind, field, parameters });
+    expect(rendered('missing', 'sites.0.lat')).toContain('sites.0.lat');
+    expect(rendered('out-of-range', 'seed', { expected: '1 to 9' })).toContain('1 to 9');
+    expect(rendered('unknown-reference', 'hosts.0.site', { id: 'pune', what: 'site' })).toBe(
+      'hosts.0.site: there is no site called “pune”.',
+    );
+    expect(rendered('not-json', '')).toBe('The text is not JSON.');
+    expect(rendered('never-heard-of', 'x')).toContain('x');
+  });
+});

@@ -1,0 +1,87 @@
+/** Checks that the consistency models' verdicts agree with each other and with their lattice. */
+import * as fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { modelReportOf, modelReportOfRecorded } from '../../src/engine/checker/model-report.ts';
+import {
+  UNDER_CUT,
+  CONSISTENCY_MODELS,
+  WEAKER,
+  isConsistent,
+} from '../../src/engine/checker/lattice.ts';
+import type { ConsistencyModel } from '../../src/engine/checker/lattice.ts';
+import type { Verdict } from '../../src/engine/checker/verdict.ts';
+import { WEAK_MODELS, WeakModels } from '../../src/engine/checker/weak/models.ts';
+import { transactionsOfRecords } from '../../src/engine/checker/weak/of-records.ts';
+import { litmus } from './litmus.ts';
+import { storeHistory } from './weak-histories.ts';
+
+const RUNS = process.env['PROVE'] ? 30_000 : 1500;
+const numbers = fc.array(fc.nat(10_000), { minLength: 40, maxLength: 160, size: 'max' });
+
+describe('consistency model lattice', () => {
+  test('classifies availability under partition as in Bailis et al. (HAT)', () => {
+    const under = (availability: string) =>
+      CONSISTENCY_MODELS.filter((model) => UNDER_CUT[model] === availability);
+    expect(under('unavailable')).toEqual(['linearizable', 'sequential', 'bounded-staleness']);
+    expect(under('sticky')).toEqual([
+      'causal',
+      'causal-convergence',
+      'pram',
+      'weak-causal',
+      'read-atomic',
+      'read-your-writes',
+    ]);
+  });
+
+  test('read atomic includes session order, so a read that misses its own write violates it', () => {
+    // With single-operation transactions, only session order can violate read atomic.
+    const { rungs } = modelReportOfRecorded(litmus('A w x 1\n A r x 0'))!;
+    expect(rungs['read-committed'].verdict).toBe('ok');
+    expect(rungs['read-atomic'].verdict).toBe('violated');
+    expect(rungs['read-your-writes'].verdict).toBe('violated');
+  });
+
+  test('a weaker model is listed later and is at least as available as a stronger one', () => {
+    const ranks = { unavailable: 0, sticky: 1, total: 2 };
+    for (const model of CONSISTENCY_MODELS) {
+      for (const weaker of WEAKER[model]) {
+        expect(ranks[UNDER_CUT[weaker]]).toBeGreaterThanOrEqual(ranks[UNDER_CUT[model]]);
+        expect(CONSISTENCY_MODELS.indexOf(weaker)).toBeGreaterThan(
+          CONSISTENCY_MODELS.indexOf(model),
+        );
+      }
+    }
+  });
+});
+
+test('on random histories, a satisfied model implies all weaker ones, and many pairs are separated', () => {
+  const apart = new Set<string>();
+  fc.assert(
+    fc.property(numbers, fc.nat(2), (drawn, lies) => {
+      const records = storeHistory(drawn, { lies: lies * 5 });
+      const { rungs } = modelReportOf(records, { bounds: { k: 0, t: 0 } });
+      const verdicts = Object.fromEntries(
+        CONSISTENCY_MODELS.map((model) => [model, rungs[model].verdict]),
+      ) as Record<ConsistencyModel, Verdict>;
+      expect(isConsistent(verdicts)).toBe(true);
+      for (const { verdict, proof } of Object.values(rungs)) {
+        expect([verdict, proof !== null]).toEqual([verdict, verdict === 'violated']);
+      }
+      // The report infers weaker models from stronger ones, so recheck each independently.
+      const models = new WeakModels(transactionsOfRecords(records));
+      for (const model of WEAK_MODELS) {
+        expect([model, models.judge(model).verdict]).toEqual([model, verdicts[model]]);
+      }
+      for (const model of CONSISTENCY_MODELS) {
+        for (const weaker of WEAKER[model]) {
+          if (verdicts[model] === 'violated' && verdicts[weaker] === 'ok') {
+            apart.add(`${model} > ${weaker}`);
+          }
+        }
+      }
+    }),
+    { numRuns: RUNS },
+  );
+  // The rarest pair takes about 10,000 histories; test/pinned/ladder.ts has an example of each.
+  expect(apart.size).toBeGreaterThan(10);
+});

@@ -1,0 +1,90 @@
+import { expect, test } from 'vitest';
+import type { Intervention, Mode, Run } from '../../src/engine/index.ts';
+import { initialSummary } from '../../src/store/run/initial.ts';
+import { availabilityBars } from '../../src/ui/page/compare/comparison.ts';
+import { headlineOf } from '../../src/ui/page/compare/headline.ts';
+import { loadCompareMessages } from '../../src/i18n/load-compare.ts';
+import { loadWords } from '../../src/i18n/load.ts';
+import { metricsOf } from '../../src/worker/run/metrics.ts';
+import { takeSlice } from '../../src/worker/run/slice.ts';
+import { ISLAND, pay, simulated } from '../engine/runs.ts';
+import { runOf } from './runs.ts';
+
+type System = Parameters<typeof headlineOf>[2][number];
+
+const SECOND = 1_000_000;
+const CUT: Intervention = { kind: 'cut', at: 3 * SECOND, fibres: ISLAND };
+
+function played(modes: readonly Mode[], seconds: number, changes: Partial<Run>): System[] {
+  return modes.map((mode) => {
+    const run = runOf({ mode, ...changes });
+    const simulation = simulated(run, seconds * SECOND);
+    const slice = takeSlice(simulation, run);
+    return { run, scenario: simulation.scenario, mode, slice, replaying: null, trouble: null };
+  });
+}
+
+async function headline(systems: readonly System[], language: 'en' | 'hi' | 'hi-Latn' = 'en') {
+  const text = headlineOf(
+    { words: await loadWords(language) },
+    await loadCompareMessages(language),
+    systems,
+  );
+  return text?.replaceAll('\u00a0', ' ') ?? null;
+}
+
+test.each([
+  ['en', 'Available on both sides: AP (100 %) · Linearizable: CP · Fastest: AP (3 ms)'],
+  ['hi-Latn', 'Dono taraf available: AP (100 %) · Linearizable: CP · Sabse tez: AP (3 ms)'],
+  ['hi', 'दोनों तरफ़ available: AP (100 %) · Linearizable: CP · सबसे तेज़: AP (3 ms)'],
+] as const)(
+  'the comparison headline does not depend on the order of the systems, in %s',
+  async (language, text) => {
+    const systems = played(['cp', 'ap'], 20, { scenario: 'mumbai-island-cut' });
+    expect(await headline(systems, language)).toBe(text);
+    expect(await headline(systems.toReversed(), language)).toBe(text);
+  },
+);
+
+test('the headline says “none” if no system is available and numbers systems with the same mode', async () => {
+  const systems = played(['cp', 'cp'], 20, { scenario: 'mumbai-island-cut' });
+  expect(await headline(systems)).toMatch(
+    /^Available on both sides: none · Linearizable: CP #1, CP #2 · Fastest: CP #1, CP #2 /,
+  );
+});
+
+test('the headline omits “on both sides” while only one side has received requests', async () => {
+  const systems = played(['cp', 'ap'], 7, { interventions: [CUT, pay(5 * SECOND, 'ravi', 300)] });
+  expect(await headline(systems)).toMatch(/^Available: CP, AP \(1\/1\) · /);
+});
+
+test('the headline reports convergence instead of linearizability for mergeable data', async () => {
+  const [likes] = played(['ap'], 5, { scenario: 'merging' });
+  const behind = { ...likes!, slice: { ...likes!.slice, agree: false } };
+  const converged = { ...likes!, slice: { ...likes!.slice, agree: true } };
+  expect(await headline([behind, converged])).toContain('· Converged: AP #2 ·');
+});
+
+test('there is no headline while any system has no replies, is replaying or has an injected bug', async () => {
+  const systems = played(['cp', 'ap'], 4, { interventions: [pay(2 * SECOND, 'asha', 100)] });
+  const [cp, ap] = systems as [System, System];
+  expect(await headline(systems)).not.toBeNull();
+  expect(await headline([cp, { ...ap, slice: initialSummary(ap.scenario) }])).toBeNull();
+  expect(await headline([cp, { ...ap, replaying: 'blank' }])).toBeNull();
+  const scenario = structuredClone(cp.scenario);
+  Object.values(scenario.services)[0]!.raft = { bug: 'vote-not-persisted' };
+  expect(await headline([{ ...cp, scenario }, ap])).toBeNull();
+});
+
+test('after a partition heals, each side keeps its availability and later requests count separately', () => {
+  const [cp] = played(['cp'], 40, { scenario: 'mumbai-island-cut' });
+  const { sides, all } = availabilityBars(metricsOf(cp!.slice));
+  expect(sides.map(({ name, answered }) => [name, answered > 0])).toEqual([
+    ['south', false],
+    ['north', true],
+  ]);
+  const later = cp!.slice.operations.filter(
+    ({ invokedAt, outcome }) => invokedAt >= 30 * SECOND && outcome !== null,
+  );
+  expect(all?.closed).toBe(later.length);
+});

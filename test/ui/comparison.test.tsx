@@ -1,0 +1,288 @@
+/** The side-by-side comparison, driven through accessible names and keyboard shortcuts. */
+import { act, fireEvent, screen, within } from '@testing-library/react';
+import { expect, test, vi } from 'vitest';
+import { en as says } from '../../src/i18n/compare/en.ts';
+import { en as mistakes } from '../../src/i18n/bugs/en.ts';
+import { en as room } from '../../src/i18n/presenter/en.ts';
+import { shortTime } from '../../src/i18n/format.ts';
+import { builtIn, createSimulation } from '../../src/engine/index.ts';
+import { levelsInForce } from '../../src/ui/text/caption-text.ts';
+import { renderApp } from './render-app.tsx';
+import type { RenderedApp } from './render-app.tsx';
+import { runOf } from './runs.ts';
+
+vi.setConfig({ testTimeout: 120_000 });
+
+const SOON = { timeout: 60_000 };
+
+async function compared(options: Parameters<typeof renderApp>[0] = {}): Promise<RenderedApp> {
+  const house = await renderApp({ free: true, ...options });
+  house.until(({ playhead }) => playhead > 2_500_000);
+  await openComparison(house);
+  return house;
+}
+
+async function openComparison(house: RenderedApp): Promise<void> {
+  house.settle();
+  fireEvent.click(screen.getByRole('button', { name: house.words.bar.beside }));
+  await screen.findByRole('region', { name: says.title }, SOON);
+  house.settle();
+  // No bug was injected, so the bug banner's all-clear message must not appear.
+  expect(screen.queryByText(mistakes.isRight)).toBeNull();
+}
+
+const system = (n: number, of = 3) =>
+  within(screen.getByRole('region', { name: says.system({ n, of }) }));
+
+/** The bar values of system `n`, by label. */
+const bars = (n: number): Record<string, string> =>
+  Object.fromEntries(
+    system(n)
+      .getAllByRole('term')
+      .map((term) => [term.textContent, term.nextElementSibling!.textContent]),
+  );
+
+const barWidth = (n: number, label: string): number =>
+  Number.parseFloat(
+    system(n).getByText(label).nextElementSibling!.querySelector<HTMLElement>('[style]')!.style
+      .width,
+  );
+
+test('comparing during a partition shows which mode is available, linearizable and fastest', async () => {
+  const house = await renderApp({ free: true, traffic: true });
+  house.until(({ playhead }) => playhead > 2_500_000);
+  fireEvent.keyDown(document.body, { key: '1' });
+  house.until(({ playhead }) => playhead > 9_000_000);
+  act(() => house.theatre.app.actions.play(false));
+  await openComparison(house);
+  screen.getByText('Available on both sides: AP (100 %) · Linearizable: CP · Fastest: AP (3 ms)');
+  system(1).getByText('Raft');
+  system(2).getByText('N 5, R 1, W 1');
+  system(3).getByText('N 5, R 3, W 3');
+  const { app } = house.theatre;
+  // Simulates each system independently, as the CLI would.
+  const alone = [app, ...app.lanes()].map(({ store }) => {
+    const simulation = createSimulation(store.getState().run);
+    simulation.runUntil(house.state().playhead);
+    return simulation.measures();
+  });
+  const mostViolations = Math.max(...alone.map(({ violations }) => violations.length));
+  const slowest = Math.max(...alone.map(({ latency }) => latency.write.p99!));
+  for (const [index, { violations, staleReads, lostWrites, latency }] of alone.entries()) {
+    const n = index + 1;
+    expect(bars(n)).toEqual({
+      South: n === 2 ? '100\u00a0%, available' : '0\u00a0%, unavailable',
+      North: expect.stringMatching(/^(100|9\d)\s%, available$/) as string,
+      violations: String(violations.length),
+      'stale reads': String(staleReads),
+      'lost writes': String(lostWrites.length),
+      p50: shortTime(latency.write.p50!),
+      p99: shortTime(latency.write.p99!),
+    });
+    expect(barWidth(n, 'violations')).toBeCloseTo((100 * violations.length) / mostViolations);
+    expect(barWidth(n, 'p50')).toBeCloseTo((100 * latency.write.p50!) / slowest);
+  }
+});
+
+test('an intervention applies to all compared systems, and per-side figures remain after the repair', async () => {
+  const house = await compared();
+  fireEvent.keyDown(document.body, { key: '1' });
+  house.until(({ playhead }) => playhead > 4_000_000);
+  fireEvent.click(screen.getByRole('button', { name: 'Asha: pay ₹400' }));
+  house.until(({ slice }) => slice.operations.length > 0);
+  fireEvent.click(screen.getByRole('button', { name: 'Asha: pay ₹400' }));
+  await screen.findByText(/^One payment at a time: Asha still waits in system 1/, {}, SOON);
+  house.until(({ slice }) => (slice.operations[0]?.outcome ?? null) !== null);
+  fireEvent.click(screen.getByRole('button', { name: 'Ravi: pay ₹300' }));
+  house.until(({ slice }) => (slice.operations[1]?.outcome ?? null) !== null);
+  house.settle();
+  fireEvent.keyDown(document.body, { key: '0' });
+  act(() => house.theatre.app.actions.setSpeed(1));
+  house.until(({ playhead }) => playhead > 12_000_000);
+  fireEvent.click(screen.getByRole('button', { name: 'Pause' }));
+  house.settle();
+  const refusing = { South: '0/1, unavailable', North: '1/1, available', violations: '0' };
+  expect(bars(1)).toMatchObject({ ...refusing, 'lost writes': '0', Afterwards: '–' });
+  expect(bars(2)).toMatchObject({ South: '1/1, available', violations: '1', 'lost writes': '1' });
+  expect(bars(3)).toMatchObject(refusing);
+  system(1).getByRole('button', { name: /^Linearizable/ });
+  system(2).getByRole('button', { name: /^Not linearizable/ });
+});
+
+test('each compared system shows its mode immediately and a progress bar while it catches up', async () => {
+  // Delays the other systems' worker messages beyond the end of the test.
+  const house = await compared({ besideFrames: 100_000 });
+  const modes = [1, 2, 3].map((n) => system(n).getByRole<HTMLSelectElement>('combobox').value);
+  expect(modes).toEqual(['cp', 'ap', 'tunable']);
+  system(1).getByRole('button', { name: /No answers yet/ });
+  for (const n of [2, 3]) {
+    expect(system(n).getByRole('progressbar')).toHaveAttribute(
+      'max',
+      String(house.state().playhead),
+    );
+    expect(system(n).queryByText(/No answers yet/)).toBeNull();
+  }
+});
+
+test('three compared systems under traffic re-render at most five times a second', async () => {
+  let commits = 0;
+  const house = await compared({ onCommit: () => void commits++ });
+  act(() => house.theatre.app.actions.refit('crowd.size', 12));
+  house.until(({ slice }) => slice.operations.length > 20);
+  commits = 0;
+  const seconds = 8;
+  for (let ms = 0; ms < seconds * 1000; ms += 20) act(() => house.theatre.frame(20));
+  expect(commits).toBeGreaterThan(seconds);
+  expect(commits).toBeLessThanOrEqual(5 * seconds);
+  screen.getByText(/^Available: CP, AP, Tunable \(100 %\) · .* Fastest: AP \(3 ms\)$/);
+});
+
+test('each compared system has its own mode and dialogs, and closing the comparison keeps the run', async () => {
+  const house = await compared();
+  const [first, second] = house.theatre.app.lanes();
+  const { buttons, verdict } = house.words;
+  fireEvent.change(system(2).getByRole('combobox', { name: says.rule({ n: 2 }) }), {
+    target: { value: 'tunable' },
+  });
+  house.settle();
+  expect(first?.store.getState().mode).toBe('tunable');
+  expect(house.state().mode).not.toBe('tunable');
+  // A dialog's title names the system that it belongs to.
+  fireEvent.click(system(2).getByRole('button', { name: /^Settings, system 2: N.5, R.3, W.3/ }));
+  const numbers = await screen.findByRole(
+    'dialog',
+    { name: /^Quorum settings.*System 2 of 3/ },
+    SOON,
+  );
+  fireEvent.click(within(numbers).getByRole('button', { name: buttons.close }));
+  fireEvent.click(system(3).getByRole('button', { name: /No answers yet/ }));
+  const why = await screen.findByRole(
+    'dialog',
+    { name: new RegExp(`${verdict.seeWhy}.*System 3 of 3`) },
+    SOON,
+  );
+  expect(second?.store.getState().panel).toBe('why');
+  fireEvent.click(within(why).getByRole('button', { name: buttons.close }));
+  expect(screen.queryByRole('dialog')).toBeNull();
+  const { run, playhead } = house.state();
+  fireEvent.click(system(2).getByRole('button', { name: /^Remove system 2: Tunable/ }));
+  house.settle();
+  expect(house.state().lanes).toHaveLength(1);
+  fireEvent.click(screen.getByRole('button', { name: says.close }));
+  expect(screen.queryByRole('region', { name: says.title })).toBeNull();
+  expect(house.state().run).toBe(run);
+  expect(house.state().playhead).toBeGreaterThanOrEqual(playhead);
+});
+
+/** Sets Tunable to R = 2 and W = 1, then opens the comparison. */
+async function tunedComparison() {
+  const house = await renderApp({ free: true });
+  const changes = [
+    { path: 'services.main.write', value: 1 },
+    { path: 'services.main.read', value: 2 },
+  ];
+  act(() => house.theatre.app.actions.tune(changes, 'tunable'));
+  await openComparison(house);
+  return house;
+}
+
+test('custom R and W apply only to the Tunable system, not to the compared AP system', async () => {
+  const house = await tunedComparison();
+  system(1).getByRole('button', { name: /^Settings, system 1: N.5, R.2, W.1/ });
+  expect(system(3).getByRole('combobox')).toHaveValue('ap');
+  const [, swift] = house.theatre.app.lanes();
+  expect(levelsInForce(swift!.store.getState().scenario, 'ap')).toMatchObject({
+    writes: { need: 1 },
+    reads: { need: 1 },
+  });
+});
+
+test('custom R and W are restored in any compared system that is switched to Tunable', async () => {
+  const house = await tunedComparison();
+  const expectNumbersBack = (n: number, of: number): void => {
+    const modeSelect = system(n, of).getByRole('combobox', { name: says.rule({ n }) });
+    expect(modeSelect).not.toHaveValue('tunable');
+    fireEvent.change(modeSelect, { target: { value: 'tunable' } });
+    house.settle();
+    system(n, of).getByRole('button', { name: /^Settings, .* N.5, R.2, W.1/ });
+  };
+  expectNumbersBack(2, 3);
+  // System 3 becomes system 2 and keeps its saved Tunable settings.
+  fireEvent.click(system(2).getByRole('button', { name: /^Remove system 2/ }));
+  house.settle();
+  expectNumbersBack(2, 2);
+  fireEvent.click(screen.getByRole('button', { name: says.add }));
+  house.settle();
+  expectNumbersBack(3, 3);
+});
+
+test('flags a compared system whose mode is overridden by the service’s own R and W', async () => {
+  const house = await renderApp({ free: true });
+  const scenario = structuredClone(builtIn('mumbai')!);
+  Object.assign(scenario.services['main']!, { write: 1, read: 2 });
+  act(() => house.theatre.app.actions.openFile(JSON.stringify(runOf({ scenario }))));
+  await openComparison(house);
+  system(2).getByText(house.words.tunable.overrides);
+  system(2).getByRole('button', { name: /^Settings, system 2: N.5, R.2, W.1/ });
+  // Raft has no R or W to override.
+  expect(system(1).queryByText(house.words.tunable.overrides)).toBeNull();
+});
+
+test('“Repair all” heals a fault that exists only in a compared system', async () => {
+  const house = await renderApp({ free: true });
+  house.until(({ playhead }) => playhead > 2_500_000);
+  const { run } = house.state();
+  const { fibres } = house.state().scenario.cuts[0]!;
+  const interventions = [{ kind: 'cut', at: 2_000_000, fibres } as const];
+  act(() => house.theatre.app.actions.compare([{ run: { ...run, interventions }, parked: [] }]));
+  await screen.findByRole('region', { name: says.title }, SOON);
+  house.settle();
+  expect(house.state().slice.cuts).toEqual({});
+  const repair = screen.getByRole('button', { name: house.words.bar.repairAll });
+  expect(repair).toBeEnabled();
+  fireEvent.click(repair);
+  house.settle();
+  expect(house.theatre.app.lanes()[0]?.store.getState().slice.cuts).toEqual({});
+  expect(repair).toBeDisabled();
+});
+
+test('comparing two branches of one system describes how their interventions differ', async () => {
+  const house = await renderApp({ free: true });
+  house.until(({ playhead }) => playhead > 2_500_000);
+  fireEvent.keyDown(document.body, { key: '1' });
+  house.settle();
+  const { run } = house.state();
+  expect(run.interventions).not.toHaveLength(0);
+  const uncut = { ...run, interventions: [] };
+  act(() => house.theatre.app.actions.compare([{ run: uncut, parked: [] }]));
+  await screen.findByText(/Only the interventions differ\.$/, {}, SOON);
+  system(1, 2).getByText('as it went');
+  await system(2, 2).findByText(/^Without the cut/, {}, SOON);
+});
+
+test('in presenter view, each caption names the compared system that it describes', async () => {
+  const house = await compared();
+  const press = (key: string): void => {
+    fireEvent.keyDown(document.body, { key });
+    house.settle();
+  };
+  press('1');
+  press('q');
+  house.until(({ slice }) => (slice.operations[0]?.outcome ?? null) !== null);
+  fireEvent.click(screen.getByRole('button', { name: 'More' }));
+  fireEvent.click(await screen.findByRole('button', { name: /^Show it to a room/ }, SOON));
+  const leave = await screen.findByRole('button', { name: room.leave }, SOON);
+  press('PageUp');
+  await screen.findByText(/^CP: Asha’s request times out/, {}, SOON);
+  press('PageDown');
+  // At the end of the run, the caption previews what the next key press will do.
+  await screen.findByText(/: Next: /, {}, SOON);
+  const { run } = house.state();
+  act(() =>
+    house.theatre.app.actions.compare([{ run: { ...run, interventions: [] }, parked: [] }]),
+  );
+  house.settle();
+  press('PageUp');
+  screen.getByText(/^CP #1: Asha asks/);
+  fireEvent.click(leave);
+});

@@ -1,0 +1,81 @@
+/** The event log and the space-time diagram show only the focused service and key, plus the network. */
+import { expect, test } from 'vitest';
+import { createSimulation } from '../../src/engine/index.ts';
+import type { Scenario } from '../../src/engine/index.ts';
+import { MERGING } from '../../src/engine/systems/merging/index.ts';
+import { SYSTEMS } from '../../src/engine/systems/deprecated.ts';
+import { diagramClients } from '../../src/store/jobs/diagram-store.ts';
+import { lifelinesOf } from '../../src/ui/panels/space-time/lifelines.ts';
+import { logFocusFilter } from '../../src/ui/text/focus-filter.ts';
+import { slotsOf } from '../../src/ui/text/slots.ts';
+import { DiagramBuilder } from '../../src/worker/space-time/diagram-builder.ts';
+import { runOf } from '../engine/runs.ts';
+
+const TRAINS = SYSTEMS.find(({ scenario }) => scenario.name === 'trains')!;
+const SECOND = 1_000_000;
+const { scenario } = MERGING;
+const focusedOn = (service: string, key: string): Scenario => ({
+  ...scenario,
+  shown: { service, key },
+});
+
+test('the event log shows only the focused service and key, plus link events', () => {
+  const simulation = createSimulation(runOf({ scenario }));
+  simulation.runUntil(10.5 * SECOND);
+  const visibleEvents = (shown: Scenario) => simulation.chronicle.flatMap(logFocusFilter(shown));
+  for (const [service, key] of [
+    ['likes', 'likes'],
+    ['shared', 'page'],
+  ] as const) {
+    const shown = focusedOn(service, key);
+    const lines = visibleEvents(shown);
+    const own = slotsOf(shown, service);
+    const keys = new Set(lines.flatMap(({ operations }) => operations.map(({ op }) => op.key)));
+    expect([...keys]).toEqual([key]);
+    expect(lines.every(({ slot }) => slot < 0 || own.includes(slot))).toBe(true);
+    expect(lines.some(({ happening }) => happening.kind === 'cut')).toBe(true);
+    expect(lines.length).toBeLessThan(simulation.chronicle.length);
+  }
+});
+
+test('the event log filters by key when one service stores several keys', () => {
+  const run = runOf(TRAINS.runs['cut-ap']!);
+  const simulation = createSimulation(run);
+  simulation.runUntil(29 * SECOND);
+  const visibleKeys = (key: string): readonly string[] =>
+    simulation.chronicle
+      .flatMap(logFocusFilter({ ...simulation.scenario, shown: { service: 'boards', key } }))
+      .flatMap(({ operations }) => operations.map(({ op }) => op.key));
+  expect(new Set(visibleKeys('expected'))).toEqual(new Set(['expected']));
+  expect(new Set(visibleKeys('platform'))).toEqual(new Set(['platform']));
+});
+
+test('the space-time diagram shows only the focused service’s replicas and clients', () => {
+  const shown = focusedOn('seats', 'seats');
+  const people = diagramClients(shown);
+  expect(people.map((client) => shown.clients[client]!.service)).toEqual([
+    'seats',
+    'seats',
+    'seats',
+  ]);
+  const own = slotsOf(shown, 'seats');
+  const { lines } = lifelinesOf(shown, [], people, { from: 0, to: SECOND });
+  expect(lines.flatMap(({ end, kind }) => (kind === 'copy' ? [end] : []))).toEqual(own);
+  const builder = new DiagramBuilder(runOf({ scenario }), { createSimulation, wallMs: () => 0 });
+  const filter = {
+    until: 13 * SECOND,
+    span: SECOND,
+    people,
+    line: null,
+    operation: 0,
+    folded: false,
+    kinds: ['copy', 'repair', 'beat'] as const,
+    chosen: null,
+    shown: shown.shown!,
+  };
+  while (builder.approach(filter, 1) < filter.until);
+  const { messages, notes } = builder.look(filter);
+  expect(messages.length).toBeGreaterThan(50);
+  expect(messages.every(({ from, to }) => own.includes(from) && own.includes(to))).toBe(true);
+  expect(notes.every(({ slot }) => own.includes(slot))).toBe(true);
+});

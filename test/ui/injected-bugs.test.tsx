@@ -1,0 +1,186 @@
+/** The injected-bugs panel and its warning banner. */
+import { act, fireEvent, screen, within } from '@testing-library/react';
+import { expect, it, vi } from 'vitest';
+import { BUGS, builtIn } from '../../src/engine/index.ts';
+import type { Run } from '../../src/engine/index.ts';
+import { decodeLink } from '../../src/share/link.ts';
+import { firstViolatedProperty } from '../../src/engine/swarm/swarm.ts';
+import { bugSearchOf } from '../../src/store/jobs/bug-search.ts';
+import { searchForBug } from '../../src/worker/batch/bug-search.ts';
+import type { FromTrial } from '../../src/worker/batch/messages.ts';
+import { en as says } from '../../src/i18n/bugs/en.ts';
+import { renderApp, openMenu } from './render-app.tsx';
+import type { RenderedApp } from './render-app.tsx';
+
+vi.setConfig({ testTimeout: 120_000 });
+
+const SOON = { timeout: 60_000 };
+const CHARGED_TWICE = says.list['no-dedupe'].name;
+const OLDER_WINS = says.list['lww-keeps-older'].name;
+
+async function openBugsPanel(house: RenderedApp): Promise<HTMLElement> {
+  house.settle();
+  openMenu(house);
+  fireEvent.click(screen.getByRole('button', { name: /^Injected bugs/ }));
+  return screen.findByRole('dialog', { name: says.title }, SOON);
+}
+const bugRadio = (panel: HTMLElement, name: string): HTMLElement =>
+  within(panel).getByRole('radio', { name: new RegExp(`^${name}`), hidden: true });
+const findBanner = (): HTMLElement | null =>
+  screen.queryByRole('complementary', { name: says.frame });
+const settings = (house: RenderedApp) => house.state().run.settings;
+
+it('lists every applicable bug with a description, the current protocol’s bugs first', async () => {
+  const house = await renderApp({ free: true });
+  const panel = await openBugsPanel(house);
+  const radios = within(panel).getAllByRole('radio', { hidden: true });
+  // Datatype-specific bugs do not apply: this scenario has no lists or text.
+  const possible = BUGS.filter(({ kind }) => kind === undefined);
+  expect(radios).toHaveLength(possible.length + 1);
+  for (const { name } of possible) {
+    expect(bugRadio(panel, says.list[name].name)).toHaveAccessibleName(
+      expect.stringContaining(says.list[name].text),
+    );
+  }
+  expect(radios.indexOf(bugRadio(panel, CHARGED_TWICE))).toBeLessThan(
+    radios.indexOf(bugRadio(panel, OLDER_WINS)),
+  );
+});
+
+it('an injected bug shows a banner, is saved in the link, and is removed by one click or by undo', async () => {
+  const house = await renderApp({ free: true });
+  const panel = await openBugsPanel(house);
+  expect(findBanner()).toBeNull();
+  fireEvent.click(bugRadio(panel, CHARGED_TWICE));
+  house.until(({ scenario }) => scenario.services['main']?.raft?.bug === 'no-dedupe');
+  const banner = await screen.findByRole('complementary', { name: says.frame }, SOON);
+  expect(banner).toHaveTextContent(says.on({ bugs: [CHARGED_TWICE] }));
+  expect(bugRadio(panel, CHARGED_TWICE)).toBeChecked();
+  house.settle();
+  house.theatre.app.save();
+  const link = decodeLink(house.theatre.address.fragment);
+  const path = 'services.main.raft.bug';
+  expect(link.ok && link.value.run.settings).toEqual([{ path, value: 'no-dedupe' }]);
+  fireEvent.click(within(banner).getByRole('button', { name: says.putRight }));
+  house.until(({ scenario }) => scenario.services['main']?.raft?.bug === undefined);
+  expect(findBanner()).toBeNull();
+  expect(screen.getByText(says.isRight)).toBeInTheDocument();
+  expect(settings(house)).toEqual([]);
+  house.settle();
+  act(() => house.theatre.app.actions.undo());
+  house.until(({ scenario }) => scenario.services['main']?.raft?.bug === 'no-dedupe');
+  expect(screen.getByText(/Undone: the bug’s removal/)).toBeVisible();
+  house.settle();
+  act(() => house.theatre.app.actions.undo());
+  house.until(({ scenario }) => scenario.services['main']?.raft?.bug === undefined);
+  expect(screen.getByText(/Undone: the injected bug/)).toBeVisible();
+  expect(findBanner()).toBeNull();
+});
+
+it('injecting another protocol’s bug switches the mode, and switching back hides the banner', async () => {
+  const house = await renderApp({ free: true });
+  const panel = await openBugsPanel(house);
+  fireEvent.click(bugRadio(panel, OLDER_WINS));
+  house.until(({ mode, rewinding }) => mode === 'tunable' && !rewinding);
+  await screen.findByRole('complementary', { name: says.frame }, SOON);
+  // A Dynamo bug does not affect Raft.
+  act(() => house.theatre.app.actions.setMode('cp'));
+  house.until(({ mode, rewinding }) => mode === 'cp' && !rewinding);
+  house.settle();
+  expect(findBanner()).toBeNull();
+});
+
+it('the banner reports and removes a bug in a compared system', async () => {
+  const house = await renderApp({ free: true });
+  const { actions, store } = house.theatre.app;
+  house.settle();
+  const { run } = house.state();
+  const bug = { path: 'services.main.dynamo.bug', value: 'lww-keeps-older' };
+  const broken: Run = { ...run, mode: 'ap', settings: [bug] };
+  act(() => actions.compare([{ run: broken, parked: [] }]));
+  house.until(({ lanes }) => lanes.length === 1);
+  house.settle();
+  const banner = await screen.findByRole('complementary', { name: says.frame }, SOON);
+  expect(banner).toHaveTextContent(OLDER_WINS);
+  fireEvent.click(within(banner).getByRole('button', { name: says.putRight }));
+  house.until(({ lanes }) => lanes[0]?.settings.length === 0);
+  house.settle();
+  expect(findBanner()).toBeNull();
+  expect(store.getState().run.settings).toEqual([]);
+});
+
+it('the banner removes a bug that is set in an opened scenario file', async () => {
+  const house = await renderApp({ free: true });
+  const mumbai = structuredClone(builtIn('mumbai')!);
+  mumbai.services['main']!.raft = { bug: 'truncate-always', preVote: false };
+  act(() => house.theatre.app.actions.openFile(JSON.stringify(mumbai)));
+  house.until(({ scenario }) => scenario.services['main']?.raft?.bug !== undefined);
+  const banner = await screen.findByRole('complementary', { name: says.frame }, SOON);
+  house.settle();
+  fireEvent.click(within(banner).getByRole('button', { name: says.putRight }));
+  house.until(({ scenario }) => scenario.services['main']?.raft?.bug === undefined);
+  expect(house.state().scenario.services['main']?.raft).toEqual({ preVote: false });
+});
+
+it('starting the opening clears injected bugs', async () => {
+  const house = await renderApp({ free: true });
+  const panel = await openBugsPanel(house);
+  fireEvent.click(bugRadio(panel, CHARGED_TWICE));
+  house.until(({ scenario }) => scenario.services['main']?.raft?.bug === 'no-dedupe');
+  house.settle();
+  for (const begin of ['startOpening', 'learnOpening'] as const) {
+    act(() => house.theatre.app.actions[begin]());
+    house.until(({ beat, scenario }) => beat !== null && !scenario.services['main']?.raft?.bug);
+    expect(settings(house)).toEqual([]);
+    expect(findBanner()).toBeNull();
+  }
+});
+
+it('the bug search opens a failing random run shortly before the violation and pauses at it', async () => {
+  const house = await renderApp({ free: true });
+  const { app } = house.theatre;
+  const heard: FromTrial[] = [];
+  let closed = 0;
+  bugSearchOf(app, (question, hear) => {
+    if (question.kind !== 'hunt') throw new Error('nothing else is asked here');
+    searchForBug(structuredClone(question), (message) => void heard.push(structuredClone(message)));
+    for (const message of heard) queueMicrotask(() => hear(message));
+    return () => void closed++;
+  });
+  const panel = await openBugsPanel(house);
+  const name = says.list['truncate-always'].name;
+  fireEvent.click(bugRadio(panel, name));
+  house.until(({ scenario }) => scenario.services['main']?.raft?.bug === 'truncate-always');
+  house.settle();
+  fireEvent.click(within(panel).getByRole('button', { name: says.hunt.show }));
+  await act(async () => {
+    await Promise.resolve();
+  });
+  const promise = says.promises['leader-completeness'];
+  expect(closed).toBe(1);
+  const n = heard.find((message) => message.kind === 'broken')!.runs;
+  expect(heard.filter(({ kind }) => kind === 'tried')).toHaveLength(n - 1);
+  expect(screen.getByText(says.hunt.coming({ n, what: promise }))).toBeVisible();
+  house.until(({ playing, replaying }) => playing && replaying === null);
+  const begun = house.state().playhead;
+  expect(findBanner()).toHaveTextContent(name);
+  house.until(({ playing }) => !playing);
+  const { playhead, run } = house.state();
+  expect(playhead - begun).toBeGreaterThan(1_500_000);
+  expect(playhead - begun).toBeLessThan(2_500_000);
+  // No client has seen this violation, so the inspector opens on the faulty replica.
+  const announcement = screen.getByText(new RegExp(`^Violated just now: “${promise}”`)).textContent;
+  const [, host, entry] = / (place-\d) is leader, but does not have log entry (\d+) /.exec(
+    announcement,
+  )!;
+  expect(house.state()).toMatchObject({ panel: 'inspector', inspected: host });
+  expect(Number(entry)).toBeGreaterThan(0);
+  // Confirms that the property is violated at this time, and only with the bug.
+  const whole = { ...run, scenario: house.state().scenario };
+  expect(firstViolatedProperty(whole, 'leader-completeness', playhead)).not.toBeNull();
+  fireEvent.click(screen.getByRole('button', { name: says.putRight }));
+  house.until(({ scenario }) => scenario.services['main']?.raft?.bug === undefined);
+  const sound = { ...house.state().run, scenario: house.state().scenario };
+  expect(firstViolatedProperty(sound)).toBeNull();
+  expect(findBanner()).toBeNull();
+});

@@ -1,0 +1,58 @@
+/** Components must take all text and labels from the message catalogues. */
+import { readFileSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { parseSync } from 'vite';
+import { describe, expect, it } from 'vitest';
+
+const UI = join(import.meta.dirname, '../../src/ui');
+const TEXT_ATTRIBUTES = new Set(['aria-label', 'title', 'alt', 'placeholder', 'label']);
+
+interface Node {
+  readonly type: string;
+  readonly value?: unknown;
+  readonly name?: { readonly name?: string };
+}
+
+/** Finds JSX text and user-facing attribute literals that contain letters. */
+function hardcodedText(code: string): string[] {
+  const { program, errors } = parseSync('component.tsx', code, { lang: 'tsx' });
+  expect(errors).toEqual([]);
+  const found: string[] = [];
+  const visit = (value: unknown): void => {
+    if (Array.isArray(value)) value.forEach(visit);
+    else if (typeof value === 'object' && value !== null) {
+      const node = value as Node;
+      if (node.type === 'JSXText' && /\p{L}/u.test(String(node.value))) {
+        found.push(String(node.value).trim());
+      }
+      if (node.type === 'JSXAttribute' && TEXT_ATTRIBUTES.has(node.name?.name ?? '')) {
+        const literal = node.value as Node | null;
+        if (literal?.type === 'Literal' && /\p{L}/u.test(String(literal.value))) {
+          found.push(String(literal.value));
+        }
+      }
+      Object.values(value).forEach(visit);
+    }
+  };
+  visit(program.body);
+  return found;
+}
+
+const files = readdirSync(UI, { recursive: true, encoding: 'utf8' }).filter((file) =>
+  file.endsWith('.tsx'),
+);
+
+describe('the check for hard-coded UI text', () => {
+  it('finds the component files and detects literal text in a sample', () => {
+    expect(files.length).toBeGreaterThan(20);
+    expect(hardcodedText('const a = <p title="Hello">Pay {n} now</p>;')).toEqual([
+      'Hello',
+      'Pay',
+      'now',
+    ]);
+  });
+
+  it.each(files)('finds none in %s', (file) => {
+    expect(hardcodedText(readFileSync(join(UI, file), 'utf8'))).toEqual([]);
+  });
+});

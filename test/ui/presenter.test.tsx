@@ -1,0 +1,236 @@
+/** Presenter view: one key or button advances from any state to the end of the opening. */
+import { fireEvent, screen } from '@testing-library/react';
+import { describe, expect, it, vi } from 'vitest';
+import { builtInSystem, loadText } from '../../src/engine/internal.ts';
+import { renderApp } from './render-app.tsx';
+import type { RenderedApp } from './render-app.tsx';
+
+vi.setConfig({ testTimeout: 240_000 });
+/** Generous timeout, because presenter view is lazy-loaded. */
+const SOON = { timeout: 60_000 };
+
+const press = (key: string, target: Element = document.body): void => {
+  fireEvent.keyDown(target, { key });
+};
+
+/** Enters presenter view by pressing PageDown, as a presentation remote does. */
+async function enter(house: RenderedApp): Promise<void> {
+  press('PageDown');
+  await screen.findByRole('button', { name: 'Leave room view' }, SOON);
+  house.settle();
+}
+
+const caption = (): string => document.querySelector('p.caption')?.textContent ?? '';
+
+/** Presses PageDown until the end card. Returns the captions without consecutive repeats. */
+function walk(house: RenderedApp): readonly string[] {
+  const said: string[] = [];
+  for (let presses = 0; house.state().beat !== 'end'; presses++) {
+    expect(presses, said.join('\n')).toBeLessThan(150);
+    const before = house.state();
+    press('PageDown');
+    house.settle();
+    // Lets a payment in flight finish instead of skipping it.
+    if (before.beat === null && house.state().playing)
+      house.until(({ slice }) => slice.phones.every(({ last }) => last?.outcome !== null));
+    house.settle();
+    if (said.at(-1) !== caption()) said.push(caption());
+    // The latency comparison is also shown in large type over the map.
+    const large = document.querySelector('.room-price')?.textContent ?? null;
+    expect(large).toBe(caption().startsWith('No partition. CP') ? caption() : null);
+  }
+  return said;
+}
+
+describe('presenter view driven by a remote', () => {
+  it('advances from free play through every demo step and then through the opening', async () => {
+    const house = await renderApp({ free: true });
+    await enter(house);
+    press('PageDown');
+    house.settle();
+    // Waits for the lazy-loaded captions.
+    await screen.findByText(/^Next: Asha pays/, {}, SOON);
+    const said = walk(house);
+    const wanted = [
+      /^Next: the same taps, under “AP”/,
+      // Both latencies are measured in this run, one per mode.
+      /^No partition\. CP still costs latency: \d+\sms per payment, against \d+ for AP\.$/,
+      /^Next cut: South Mumbai/,
+      /^Next: Asha pays/,
+      /^Next: Ravi pays/,
+      /^Next: the same taps, under “CP”/,
+      /^Next: everything is repaired/,
+      /^Next: the whole story/,
+      /^One wallet, two phones/,
+    ];
+    let from = 0;
+    for (const sentence of wanted) {
+      const at = said.findIndex((one, i) => i >= from && sentence.test(one));
+      expect(at, `${sentence} in\n${said.join('\n')}`).toBeGreaterThanOrEqual(from);
+      from = at + 1;
+    }
+  });
+
+  it('skips background traffic when stepping forwards and backwards', async () => {
+    const house = await renderApp({ free: true, traffic: true });
+    house.until(({ playhead }) => playhead > 2_500_000);
+    press('1');
+    house.until(({ playhead }) => playhead > 4_000_000);
+    await enter(house);
+    press('PageDown');
+    await screen.findByText(/^Next: Asha pays/, {}, SOON);
+    press('PageUp');
+    house.settle();
+    expect(house.state().playhead).toBe(house.state().run.interventions[0]?.at);
+  });
+
+  it('starts the opening from the beginning on a fresh page and from the end card', async () => {
+    const house = await renderApp();
+    await enter(house);
+    expect(house.state()).toMatchObject({ beat: 'hello', led: true });
+    walk(house);
+    fireEvent.click(screen.getByRole('button', { name: 'Leave room view' }));
+    expect(house.state()).toMatchObject({ beat: 'end', led: false });
+    await enter(house);
+    expect(house.state()).toMatchObject({ beat: 'hello', led: true });
+  });
+
+  it('accepts arrow keys unless a control was focused by keyboard', async () => {
+    const house = await renderApp({ free: true });
+    await enter(house);
+    press('ArrowRight');
+    house.settle();
+    expect(caption()).toMatch(/^Next: Asha pays/);
+    press('ArrowLeft');
+    house.settle();
+    expect(caption()).toBe('It begins here.');
+    const rule = screen.getByRole('radio', { name: /^CP/ });
+    press('ArrowRight', rule);
+    house.settle();
+    expect(caption()).toBe('It begins here.');
+    // A control focused by pointer does not capture the keys.
+    fireEvent.pointerDown(rule);
+    press('PageDown', rule);
+    house.settle();
+    expect(caption()).toMatch(/^Next: Asha pays/);
+  });
+
+  it('closes an open panel once it is scrolled to its end, then continues', async () => {
+    const house = await renderApp({ free: true });
+    await enter(house);
+    fireEvent.click(screen.getByRole('button', { name: 'More' }));
+    await screen.findByRole('dialog', {}, SOON);
+    press('PageDown');
+    expect(house.state().panel).toBeNull();
+    press('PageDown');
+    house.settle();
+    expect(caption()).toMatch(/^Next: Asha pays/);
+  });
+});
+
+const EXPECTED_SUMMARIES: Readonly<Record<string, RegExp>> = {
+  wait: /^The minority side was unavailable: [1-9]/,
+  guess: /^The minority side stayed available: /,
+  'say-how-old': /^Of \d+ reads .* were answered with their age/,
+  control: /^The control room tried /,
+};
+
+it('presenter view continues from the end card through a system’s demos to the next system', async () => {
+  const house = await renderApp();
+  await enter(house);
+  walk(house);
+  press('PageDown');
+  await screen.findByText(/^Next: Station boards\./, {}, SOON);
+  // The first extra press only announces the next system; the end card stays.
+  expect(house.state().beat).toBe('end');
+  press('PageDown');
+  house.until(({ scenario, replaying }) => scenario.name === 'trains' && replaying === null);
+  const text = await loadText('trains', 'en');
+  for (const { id, steps } of builtInSystem('trains')!.tries!) {
+    const [title, see] = [text[`try.${id}`], text[`try.${id}.see`]];
+    press('PageDown');
+    await screen.findByText(`Next: ${title}.`, {}, SOON);
+    press('PageDown');
+    house.theatre.app.actions.setSpeed(1);
+    await screen.findByText(`${title}. ${see}`, {}, SOON);
+    house.until(({ playing }) => playing);
+    // Each press advances to the demo's next step without skipping any.
+    const moments = new Set(steps.map(({ after }) => after)).size;
+    if (id !== 'guess') {
+      for (let presses = 0; presses < moments; presses++) {
+        press('PageDown');
+        house.settle();
+        expect(caption()).not.toMatch(/^Next:/);
+      }
+    }
+    // Playback pauses when the result is shown.
+    house.until(({ playing }) => !playing);
+    house.settle();
+    await screen.findByText(EXPECTED_SUMMARIES[id]!, {}, SOON);
+    expect(house.state().slice.operations.filter(({ byHand }) => byHand)).toHaveLength(moments - 1);
+  }
+  press('PageDown');
+  await screen.findByText(/^Next: Likes and lists\./, {}, SOON);
+  press('PageDown');
+  house.until(({ scenario }) => scenario.name === 'merging');
+});
+
+it('PageDown does not enter presenter view from the timeline, with Ctrl, or when embedded', async () => {
+  const full = vi.fn<() => Promise<void>>().mockResolvedValue();
+  Object.assign(document.documentElement, { requestFullscreen: full });
+  const house = await renderApp({ free: true });
+  const line = await screen.findByRole('slider', {}, SOON);
+  const from = house.state().playhead;
+  press('PageDown', line);
+  expect(house.state().playhead).toBeLessThan(from);
+  fireEvent.keyDown(document.body, { key: 'PageDown', ctrlKey: true });
+  house.theatre.app.store.setState({ embedded: true });
+  press('PageDown');
+  expect(full).not.toHaveBeenCalled();
+  house.theatre.app.store.setState({ embedded: false });
+  press('PageDown');
+  expect(full).toHaveBeenCalledOnce();
+  Reflect.deleteProperty(document.documentElement, 'requestFullscreen');
+  await screen.findByRole('button', { name: 'Leave room view' }, SOON);
+});
+
+it('presenter view advances with the Next button and exits on browser Back', async () => {
+  const house = await renderApp({ free: true });
+  await enter(house);
+  const next = screen.getByRole('button', { name: 'Next' });
+  fireEvent.click(next);
+  house.settle();
+  expect(caption()).toMatch(/^Next: Asha pays/);
+  fireEvent.click(next);
+  house.until(({ slice }) => slice.operations.some(({ outcome }) => outcome === 'ok'));
+  const back = (): void => {
+    history.replaceState({}, '');
+    fireEvent(window, new PopStateEvent('popstate'));
+  };
+  // The test DOM does not navigate, so the first popstate settles a Back pending from an earlier test.
+  back();
+  back();
+  expect(screen.queryByRole('button', { name: 'Leave room view' })).toBeNull();
+  expect(house.state().led).toBe(false);
+});
+
+it('for a view-only shared run, presenter view goes straight to the opening', async () => {
+  const house = await renderApp({ free: true });
+  house.theatre.app.store.setState({ lock: 'play' });
+  await enter(house);
+  press('PageDown');
+  house.settle();
+  expect(caption()).toMatch(/^Next: the whole story/);
+  press('PageDown');
+  house.settle();
+  expect(house.state()).toMatchObject({ beat: 'hello', lock: 'none' });
+});
+
+it('presenter view works during a comparison, and starting the opening closes the comparison', async () => {
+  const house = await renderApp({ free: true });
+  house.theatre.app.actions.compare([{ run: { ...house.state().run, mode: 'ap' }, parked: [] }]);
+  house.settle();
+  await enter(house);
+  walk(house);
+  expect(house.state()).toMatchObject({ beat: 'end', lanes: [] });
+});

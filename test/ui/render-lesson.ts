@@ -1,0 +1,48 @@
+/** Renders the app with a lesson player whose worker runs in-process. */
+import { act, fireEvent } from '@testing-library/react';
+import { vi } from 'vitest';
+import type { Lesson } from '../../src/engine/index.ts';
+import { playerOf } from '../../src/store/lesson/player.ts';
+import type { Language } from '../../src/store/state/state.ts';
+import { loadLearn } from '../../src/i18n/load-learn.ts';
+import { examinerHere } from '../lesson/examiner.ts';
+import { renderApp } from './render-app.tsx';
+
+export const lessonMainButton = () => document.querySelector<HTMLElement>('.lesson-on')!;
+
+export async function renderLessonApp(
+  options: { language?: Language; fragment?: string; seeds?: boolean } = {},
+) {
+  const { seeds, ...rest } = options;
+  const { open, work } = examinerHere(seeds);
+  const house = await renderApp({
+    ...rest,
+    free: options.fragment === undefined,
+    prepare: ({ app }) => void playerOf(app, open),
+  });
+  const { app } = house.theatre;
+  const player = playerOf(app);
+  const now = () => player.store.getState();
+  /** Waits for pending lazy imports, engine messages and lesson-worker jobs. */
+  const settle = async () => {
+    await act(() => vi.dynamicImportSettled());
+    house.settle();
+    act(work);
+    await act(() => vi.dynamicImportSettled());
+  };
+  /** Skips to the end of the playing step by clicking the lesson's main button. */
+  const skip = () => {
+    if (now().phase !== 'playing') return;
+    fireEvent.click(lessonMainButton());
+    const { visit } = now();
+    house.until(() => now().phase !== 'playing' || now().visit !== visit);
+    act(work);
+  };
+  const start = async (lesson: Lesson, step = 0, talk = 0) => {
+    act(() => player.start({ lesson, step }, talk));
+    await settle();
+  };
+  await settle();
+  await settle();
+  return { house, app, player, now, settle, skip, start, says: await loadLearn(house.language) };
+}

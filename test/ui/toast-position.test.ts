@@ -1,0 +1,33 @@
+/** On a wide map, a toast is positioned so that it covers no labels. */
+import { expect, test } from 'vitest';
+import { toastOffset } from '../../src/ui/page/toast/position-toast.ts';
+
+const box = (left: number, top: number, width: number, height: number) => ({
+  left,
+  top,
+  right: left + width,
+  bottom: top + height,
+});
+const area = box(0, 0, 700, 600);
+const toast = box(200, 540, 300, 50);
+
+test('a toast stays in place if it covers no label', () => {
+  expect(toastOffset(toast, area, [])).toEqual([0, 0]);
+  expect(toastOffset(toast, area, [box(0, 0, 100, 40), box(600, 540, 50, 20)])).toEqual([0, 0]);
+});
+
+test('a toast moves sideways or up by the least distance that clears the labels', () => {
+  const [x, up] = toastOffset(toast, area, [box(210, 550, 120, 20)]);
+  expect([x, up]).toEqual([200, 0]);
+  const line = box(0, 550, 700, 20);
+  const [, higher] = toastOffset(toast, area, [line]);
+  expect(toast.bottom - higher).toBeLessThanOrEqual(line.top);
+  expect(toast.bottom - higher).toBeGreaterThan(line.top - 20);
+});
+
+test('a toast covers as little as possible if there is no free space', () => {
+  const full = [box(0, 0, 700, 300), box(0, 310, 700, 290)];
+  const [, up] = toastOffset(toast, area, full);
+  const [top, bottom] = [toast.top - up, toast.bottom - up];
+  expect(top < 310 && bottom > 300).toBe(true);
+});

@@ -1,0 +1,186 @@
+/**
+ * Runs the real store, worker code and engine in one process, with a clock driven by the test. Messages are cloned
+ * and transferred as postMessage would.
+ */
+import { createSimulation } from '../../src/engine/index.ts';
+import type { App } from '../../src/store/state/app.ts';
+import { TRAFFIC_KEY } from '../../src/store/persistence/saved.ts';
+import { createApp } from '../../src/store/app/create-app.ts';
+import * as workshop from '../../src/store/app/lazy-features.ts';
+import type { AppPorts } from '../../src/store/app/ports.ts';
+import type { Storage } from '../../src/store/state/storage.ts';
+import type { State } from '../../src/store/state/state.ts';
+import type { OpenChannel } from '../../src/worker/run/channel.ts';
+import type { FromWorker, ToWorker } from '../../src/worker/run/messages.ts';
+import { openMailbox } from '../../src/worker/run/mailbox.ts';
+import { serve } from '../../src/worker/run/serve.ts';
+import type { ServePorts } from '../../src/worker/run/serve.ts';
+import { QueryRunner } from '../../src/worker/run/queries.ts';
+
+export interface AppHarness {
+  readonly app: App;
+  readonly state: () => State;
+  /** Runs one animation frame of `elapsedMs` and delivers the resulting messages. */
+  readonly frame: (elapsedMs?: number) => void;
+  /** Runs frames until `done` and returns the elapsed wall time. Throws after `screenMs`. */
+  readonly until: (done: (state: State) => boolean, screenMs?: number) => number;
+  readonly saved: Map<string, string>;
+  /** Per-tab storage. */
+  readonly tab: Map<string, string>;
+  readonly address: { fragment: string };
+  /** Makes workers stop responding until another is opened. `breakLine` crashes the newest worker. */
+  readonly silence: () => void;
+  readonly breakLine: () => void;
+  /** Crashes the oldest open worker. */
+  readonly breakOldest: () => void;
+  readonly workersOpened: () => number;
+  readonly workersLeft: () => number;
+}
+
+export interface AppHarnessOptions {
+  readonly saved?: Map<string, string>;
+  readonly tab?: Map<string, string>;
+  readonly fragment?: string;
+  /** Starts free play with light traffic, as a visitor sees it. Off by default. */
+  readonly traffic?: boolean;
+  readonly reducedMotion?: boolean;
+  readonly languages?: readonly string[];
+  readonly embedded?: boolean;
+  readonly frameMs?: number;
+  /** Device capabilities. If omitted, no mode is prefetched. */
+  readonly device?: AppPorts['device'];
+  /** Overrides the lazy features to simulate slow loading. By default they are already loaded. */
+  readonly workshop?: AppPorts['workshop'];
+  /** Delay in frames for messages from every worker but the first. 0 means the same frame. */
+  readonly besideFrames?: number;
+  /** Wall time that passes on each clock read. */
+  readonly lookMs?: number;
+  /** Maximum messages delivered per frame. The rest wait for the next frame. */
+  readonly mailsPerFrame?: number;
+  /** Replaces the engine, for example with one that throws. */
+  readonly createSimulation?: typeof createSimulation;
+  /** Called with every message posted to a worker. */
+  readonly onPost?: (message: ToWorker) => void;
+  /** Lazy-loads the full engine. If omitted, the full engine is available from the start. */
+  readonly fetchJudged?: () => Promise<typeof createSimulation>;
+}
+
+const storageIn = (entries: Map<string, string>): Storage => ({
+  getItem: (key) => entries.get(key) ?? null,
+  setItem: (key, value) => void entries.set(key, value),
+});
+
+export function openAppHarness(options: AppHarnessOptions = {}): AppHarness {
+  const saved = options.saved ?? new Map<string, string>();
+  const tab = options.tab ?? new Map<string, string>();
+  if (options.traffic !== true) tab.set(TRAFFIC_KEY, 'off');
+  const address = { fragment: options.fragment ?? '' };
+  const frameMs = options.frameMs ?? 16;
+  const mailsPerFrame = options.mailsPerFrame ?? 200;
+  const mail: (() => void)[] = [];
+  const late: { readonly frame: number; readonly deliver: () => void }[] = [];
+  let frames = 0;
+  let wall = 0;
+  let opened = 0;
+  let silent = false;
+  /** Callbacks that crash the open workers, oldest first. */
+  const open: (() => void)[] = [];
+  let tick: (elapsedMs: number) => void = () => undefined;
+
+  const openLine: OpenChannel = (hear, died) => {
+    opened++;
+    silent = false;
+    open.push(died);
+    let closed = false;
+    const behind = opened > 1 ? (options.besideFrames ?? 0) : 0;
+    const served: Omit<ServePorts, 'createSimulation'> = {
+      wallMs: () => (wall += options.lookMs ?? 0),
+      post: (message: FromWorker, transfer) => {
+        const sent = structuredClone(message, { transfer });
+        const deliver = (): void => {
+          if (!closed) hear(sent);
+        };
+        if (behind === 0) mail.push(deliver);
+        else late.push({ frame: frames + behind, deliver });
+      },
+      later: (work) => mail.push(() => (closed || silent ? undefined : work())),
+      studies: (then) => then(QueryRunner),
+    };
+    const { fetchJudged } = options;
+    const hearServer = fetchJudged
+      ? openMailbox({ ...served, fetchJudged })
+      : serve({ ...served, createSimulation: options.createSimulation ?? createSimulation });
+    return {
+      post: (message: ToWorker, transfer) => {
+        options.onPost?.(message);
+        const sent = structuredClone(message, { transfer });
+        mail.push(() => (closed || silent ? undefined : hearServer(sent)));
+      },
+      close: () => {
+        closed = true;
+        if (open.includes(died)) open.splice(open.indexOf(died), 1);
+      },
+    };
+  };
+
+  const ports: AppPorts = {
+    openLine,
+    storage: storageIn(saved),
+    tab: storageIn(tab),
+    everyFrame: (callback) => {
+      tick = callback;
+      return () => {
+        tick = () => undefined;
+      };
+    },
+    address: {
+      read: () => address.fragment,
+      write: (fragment) => {
+        address.fragment = fragment;
+      },
+    },
+    reducedMotion: options.reducedMotion ?? false,
+    ...(options.languages && { languages: options.languages }),
+    ...(options.device && { device: options.device }),
+    embedded: options.embedded ?? false,
+    workshop: options.workshop ?? { now: () => workshop, load: () => Promise.resolve(workshop) },
+  };
+
+  const app = createApp(ports);
+  app.start();
+
+  const frame = (elapsedMs = frameMs): void => {
+    wall += elapsedMs;
+    tick(elapsedMs);
+    frames++;
+    while (late[0] && late[0].frame <= frames) mail.push(late.shift()!.deliver);
+    // Requests triggered by these replies wait for the next frame, as in the browser.
+    for (let i = 0; i < mailsPerFrame && mail.length > 0; i++) mail.shift()?.();
+  };
+  const until = (done: (state: State) => boolean, screenMs = 60_000): number => {
+    let shown = 0;
+    while (!done(app.store.getState())) {
+      if (shown > screenMs) throw new Error(`not reached within ${screenMs} ms on screen`);
+      frame();
+      shown += frameMs;
+    }
+    return shown;
+  };
+
+  return {
+    app,
+    state: () => app.store.getState(),
+    frame,
+    until,
+    saved,
+    tab,
+    address,
+    silence: () => {
+      silent = true;
+    },
+    breakLine: () => open.at(-1)?.(),
+    breakOldest: () => open[0]?.(),
+    workersOpened: () => opened,
+    workersLeft: () => open.length,
+  };
+}

@@ -1,0 +1,45 @@
+/** Runs the history-check worker in-process, cloning messages as postMessage does. */
+import type { OpenJudge } from '../../src/worker/check/client.ts';
+import type { FromJudge } from '../../src/worker/check/messages.ts';
+import { serveJudge } from '../../src/worker/check/serve.ts';
+
+export interface CheckHarness {
+  readonly open: OpenJudge;
+  /** Number of workers closed so far. */
+  readonly closed: () => number;
+  readonly opened: () => number;
+  /** Kills the most recently opened worker. */
+  readonly kill: () => void;
+  /** All messages delivered from any worker. */
+  readonly heard: readonly FromJudge[];
+}
+
+/** `lookMs` is the wall time that passes on each clock read. */
+export function openCheckHarness(lookMs = 1000): CheckHarness {
+  const heard: FromJudge[] = [];
+  let [opened, closed, wall] = [0, 0, 0];
+  let kill = (): void => undefined;
+  const open: OpenJudge = (hear, died) => {
+    opened++;
+    kill = () => died('killed');
+    const serve = serveJudge({
+      wallMs: () => (wall += lookMs),
+      post: (message) => {
+        const sent = structuredClone(message);
+        queueMicrotask(() => {
+          heard.push(sent);
+          hear(sent);
+        });
+      },
+    });
+    return {
+      ask: (question) => serve(structuredClone(question)),
+      close: () => {
+        closed++;
+        // Worst case: some browsers also report a closed worker as dead.
+        queueMicrotask(() => died('closed'));
+      },
+    };
+  };
+  return { open, closed: () => closed, opened: () => opened, kill: () => kill(), heard };
+}

@@ -1,0 +1,404 @@
+/** Compared systems in the full app share one playhead and receive the same interventions. */
+import { describe, expect, test, vi } from 'vitest';
+import { createSimulation } from '../../src/engine/index.ts';
+import type { Mode, Run } from '../../src/engine/index.ts';
+import type { UntimedIntervention } from '../../src/store/state/state.ts';
+import { ISLAND, simulated } from '../engine/runs.ts';
+import { openAppHarness } from './app-harness.ts';
+import type { AppHarness, AppHarnessOptions } from './app-harness.ts';
+
+vi.setConfig({ testTimeout: 120_000 });
+
+const SECOND = 1_000_000;
+
+interface SystemSnapshot {
+  readonly run: Run;
+  readonly time: number;
+  readonly hash: number;
+}
+
+/** The run, time and hash of every displayed system, main system first. */
+function shown({ app }: AppHarness): readonly SystemSnapshot[] {
+  return [app, ...app.lanes()].map((one) => {
+    const frame = one.frame();
+    if (!frame) throw new Error('nothing is shown yet');
+    return { run: one.store.getState().run, time: frame.time, hash: frame.prefixHash };
+  });
+}
+
+/** Pauses and runs frames until all systems reach the playhead. */
+function rest(harness: AppHarness): void {
+  harness.app.actions.play(false);
+  for (let i = 0; i < 30; i++) harness.frame();
+}
+
+function playUntil(harness: AppHarness, moment: number): void {
+  harness.app.actions.play(true);
+  harness.until(({ playhead }) => playhead >= moment);
+}
+
+const of = (run: Run, mode: Mode): Run => ({ ...run, mode });
+
+/** Wraps runs as compared systems without saved Tunable settings. */
+const beside = (...runs: readonly Run[]) => runs.map((run) => ({ run, parked: [] }));
+
+function compared(modes: readonly Mode[] = ['ap', 'tunable'], options: AppHarnessOptions = {}) {
+  const harness = openAppHarness(options);
+  harness.app.actions.skipOpening();
+  harness.frame();
+  harness.app.actions.compare(beside(...modes.map((mode) => of(harness.state().run, mode))));
+  harness.app.actions.setSpeed(1);
+  harness.until(() => harness.app.lanes().every((comparedRun) => comparedRun.frame() !== null));
+  return harness;
+}
+
+/** Asserts that each system's hash matches a standalone simulation of its run. */
+function expectMatchesStandalone(harness: AppHarness): void {
+  const systems = shown(harness);
+  const { playhead } = harness.state();
+  for (const { run, time, hash } of systems) {
+    expect(time).toBe(playhead);
+    expect(hash, run.mode).toBe(simulated(run, playhead).prefixHash());
+  }
+  expect(new Set(systems.map(({ hash }) => hash)).size).toBeGreaterThan(1);
+  expect(harness.state().lanes).toEqual(systems.slice(1).map(({ run }) => run));
+}
+
+const interventionsOf = (harness: AppHarness): readonly Run['interventions'][] =>
+  shown(harness).map(({ run }) => run.interventions);
+
+function expectSameInterventions(
+  harness: AppHarness,
+  kinds: readonly UntimedIntervention['kind'][],
+): void {
+  const [first, ...others] = interventionsOf(harness);
+  expect(first?.map(({ kind }) => kind)).toEqual(kinds);
+  for (const other of others) expect(other).toEqual(first);
+}
+
+function expectInterventions(
+  harness: AppHarness,
+  kinds: readonly (readonly UntimedIntervention['kind'][])[],
+): void {
+  expect(interventionsOf(harness).map((acts) => acts.map(({ kind }) => kind))).toEqual(kinds);
+}
+
+describe('comparing three systems', () => {
+  test('applies cuts, payments, faults and “Repair all” to each, matching standalone runs', () => {
+    const harness = compared();
+    const { actions } = harness.app;
+    playUntil(harness, 3 * SECOND);
+    actions.cut(ISLAND);
+    playUntil(harness, 3.5 * SECOND);
+    actions.pay('asha', 400);
+    playUntil(harness, 3.8 * SECOND);
+    actions.pay('ravi', 300);
+    playUntil(harness, 5 * SECOND);
+    actions.hand({ kind: 'pause', host: 'vashi' });
+    playUntil(harness, 5.5 * SECOND);
+    actions.repairAll();
+    playUntil(harness, 8 * SECOND);
+    rest(harness);
+    expectSameInterventions(harness, ['cut', 'invoke', 'invoke', 'pause', 'heal', 'resume']);
+    expectMatchesStandalone(harness);
+    const verdicts = [harness.app, ...harness.app.lanes()].map(
+      ({ store }) => store.getState().slice.verdict,
+    );
+    expect(verdicts).toEqual(['ok', 'violated', 'ok']);
+  });
+
+  test('gives every system the same random draws', () => {
+    const harness = compared();
+    harness.app.actions.cut(ISLAND);
+    playUntil(harness, 3 * SECOND);
+    harness.app.actions.pay('asha', 400);
+    playUntil(harness, 5 * SECOND);
+    rest(harness);
+    const draws = shown(harness).map(({ run }) => {
+      const drawn = new Map<string, number>();
+      const simulation = createSimulation(run, {
+        recorder: ({ purpose, key, value }) => drawn.set(`${purpose} ${key.join()}`, value),
+      });
+      simulation.runUntil(harness.state().playhead);
+      return drawn;
+    });
+    const [first, ...others] = draws;
+    for (const other of others) {
+      const both = [...first!].filter(([key]) => other.has(key));
+      expect(both.length).toBeGreaterThan(10);
+      expect(both.filter(([key, value]) => other.get(key) !== value)).toEqual([]);
+    }
+  });
+
+  test('applies undo, redo, a new seed and a restart to every system', () => {
+    const harness = compared();
+    const { actions } = harness.app;
+    playUntil(harness, 3 * SECOND);
+    actions.cut(ISLAND);
+    playUntil(harness, 4 * SECOND);
+    actions.undo();
+    rest(harness);
+    expectSameInterventions(harness, []);
+    expectMatchesStandalone(harness);
+    actions.redo();
+    rest(harness);
+    expectSameInterventions(harness, ['cut']);
+    expectMatchesStandalone(harness);
+    actions.anotherSeed();
+    rest(harness);
+    expect(shown(harness).map(({ run }) => run.seed)).toEqual([8, 8, 8]);
+    expectMatchesStandalone(harness);
+    actions.startAgain();
+    rest(harness);
+    expectSameInterventions(harness, []);
+    expectMatchesStandalone(harness);
+  });
+
+  test('shares the traffic level but keeps mode and quorum settings per system', () => {
+    const harness = compared(['ap']);
+    const [comparedRun] = harness.app.lanes();
+    harness.app.actions.refit('crowd.size', 12);
+    comparedRun?.actions.tune([{ path: 'services.main.write', value: 2 }], 'tunable');
+    rest(harness);
+    playUntil(harness, 4 * SECOND);
+    rest(harness);
+    const [own, beside] = shown(harness).map(({ run }) => run);
+    expect(own).toMatchObject({ settings: [{ path: 'crowd.size', value: 12 }] });
+    expect(own?.mode).not.toBe('tunable');
+    expect(beside?.mode).toBe('tunable');
+    expect(beside?.settings.map(({ path }) => path).sort()).toEqual([
+      'crowd.size',
+      'services.main.write',
+    ]);
+    expectMatchesStandalone(harness);
+  });
+});
+
+test('the “As shipped” setting applies only to its own system in a comparison', () => {
+  const harness = compared(['cp']);
+  harness.app.actions.tune([{ path: 'asShipped', value: true }]);
+  rest(harness);
+  playUntil(harness, 4 * SECOND);
+  rest(harness);
+  expect(shown(harness).map(({ run }) => run.settings.length)).toEqual([1, 0]);
+  expectMatchesStandalone(harness);
+});
+
+describe('an intervention that one compared run would refuse', () => {
+  test('applies to all runs if it changes any compared run', () => {
+    const harness = compared(['ap']);
+    const { actions } = harness.app;
+    playUntil(harness, 3 * SECOND);
+    rest(harness);
+    // Only the compared run has a cut link.
+    const { run, playhead } = harness.state();
+    const cut = { kind: 'cut' as const, at: playhead - 1000, fibres: ['harbour'] };
+    actions.compare(beside({ ...run, interventions: [cut] }));
+    rest(harness);
+    actions.repairAll();
+    rest(harness);
+    expectInterventions(harness, [['heal'], ['cut', 'heal']]);
+    expectMatchesStandalone(harness);
+    actions.repairAll();
+    rest(harness);
+    expect(harness.state().notice?.key).toBe('nothingBroken');
+    expect(interventionsOf(harness)[0]).toHaveLength(1);
+  });
+
+  test('creates a branch when made in the past, keeping the later interventions', () => {
+    const harness = compared(['ap']);
+    const { actions } = harness.app;
+    playUntil(harness, 2 * SECOND);
+    actions.cut(ISLAND);
+    playUntil(harness, 4 * SECOND);
+    actions.hand({ kind: 'pause', host: 'vashi' });
+    playUntil(harness, 5 * SECOND);
+    rest(harness);
+    const { run, frontier } = harness.state();
+    // The compared run has no cut.
+    actions.compare(beside({ ...of(run, 'ap'), interventions: run.interventions.slice(1) }));
+    actions.look(3 * SECOND);
+    rest(harness);
+    actions.cut(ISLAND);
+    rest(harness);
+    expectInterventions(harness, [['cut', 'cut'], ['cut']]);
+    expect(harness.state().branches).toEqual([
+      { id: 1, name: null, run, leftAt: 3 * SECOND, shownUntil: frontier },
+    ]);
+    expectMatchesStandalone(harness);
+    actions.undo();
+    rest(harness);
+    expect(harness.state().run).toEqual(run);
+    expectInterventions(harness, [['cut', 'pause'], ['pause']]);
+  });
+
+  test('is not lost if another intervention follows before the compared runs reply', () => {
+    const harness = compared(['ap'], { besideFrames: 3 });
+    const { actions } = harness.app;
+    playUntil(harness, 2 * SECOND);
+    actions.cut(ISLAND);
+    playUntil(harness, 3 * SECOND);
+    rest(harness);
+    const { run } = harness.state();
+    const seconds: readonly [() => void, readonly UntimedIntervention['kind'][]][] = [
+      [() => actions.hand({ kind: 'pause', host: 'bkc' }), ['cut', 'pause']],
+      [actions.repairAll, ['cut', 'heal']],
+      [actions.undo, []],
+    ];
+    for (const [second, kinds] of seconds) {
+      actions.compare([]);
+      actions.compare(beside({ ...of(run, 'ap'), interventions: [] }));
+      rest(harness);
+      // The main run already has this cut.
+      actions.cut(ISLAND);
+      harness.frame();
+      second();
+      rest(harness);
+      rest(harness);
+      expectInterventions(harness, [['cut', ...kinds], kinds]);
+      while (harness.state().run.interventions.length > 1) {
+        actions.undo();
+        rest(harness);
+      }
+    }
+  });
+
+  test('does not block later interventions if the compared run’s worker dies', () => {
+    const harness = compared(['ap'], { besideFrames: 3 });
+    const { actions } = harness.app;
+    playUntil(harness, 2 * SECOND);
+    actions.cut(ISLAND);
+    rest(harness);
+    actions.compare(beside({ ...of(harness.state().run, 'ap'), interventions: [] }));
+    rest(harness);
+    actions.cut(ISLAND);
+    harness.frame();
+    harness.breakLine();
+    actions.hand({ kind: 'pause', host: 'bkc' });
+    rest(harness);
+    expectInterventions(harness, [['cut', 'pause'], ['pause']]);
+  });
+
+  test('applies to no run while the client has a request in flight in any of them', () => {
+    const harness = compared(['cp']);
+    const { actions } = harness.app;
+    // The main system (AP) replies at once; the compared one (CP) waits for a majority.
+    actions.setMode('ap');
+    rest(harness);
+    actions.cut(ISLAND);
+    playUntil(harness, 2 * SECOND);
+    actions.setSpeed(1 / 25);
+    actions.pay('asha', 100);
+    const waits = () =>
+      harness.app.lanes()[0]?.store.getState().slice.phones[0]?.last?.outcome === null;
+    harness.until(({ slice }) => slice.phones[0]?.last?.outcome === 'ok' && waits());
+    actions.pay('asha', 100);
+    expect(harness.state().notice?.key).toBe('busy');
+    rest(harness);
+    expectSameInterventions(harness, ['cut', 'invoke']);
+    expectMatchesStandalone(harness);
+  });
+});
+
+describe('the playhead in a comparison', () => {
+  test('waits for an unresponsive worker and resumes once it is replaced', () => {
+    const harness = compared(['ap']);
+    playUntil(harness, 2 * SECOND);
+    // Silences the most recently opened worker, which belongs to the compared system.
+    harness.silence();
+    harness.frame();
+    const { playhead } = harness.state();
+    for (let i = 0; i < 20; i++) harness.frame();
+    expect(harness.state().playhead - playhead).toBeLessThan(SECOND / 20);
+    harness.until((state) => state.playhead > playhead + SECOND);
+    expect(harness.state().notice?.key).toBe('workerReplaced');
+    rest(harness);
+    expectMatchesStandalone(harness);
+  });
+
+  test('moves all systems to the same time when seeking back', () => {
+    const harness = compared();
+    playUntil(harness, 4 * SECOND);
+    harness.app.actions.look(2_345_678);
+    rest(harness);
+    expect(shown(harness).map(({ time }) => time)).toEqual([2_345_678, 2_345_678, 2_345_678]);
+    expectMatchesStandalone(harness);
+  });
+});
+
+test('closing a comparison leaves the main run unchanged, and starting the opening closes it', () => {
+  const harness = compared();
+  playUntil(harness, 3 * SECOND);
+  rest(harness);
+  const [before] = shown(harness);
+  harness.app.actions.compare([]);
+  rest(harness);
+  expect(shown(harness)).toEqual([before]);
+  harness.app.actions.compare(beside(of(harness.state().run, 'ap')));
+  harness.app.actions.startOpening();
+  harness.frame();
+  expect(harness.state().lanes).toEqual([]);
+});
+
+test('a compared system that throws reports the failure without blocking playback', () => {
+  const harness = compared(['ap'], {
+    createSimulation: (run) => {
+      if (run.mode === 'tunable') throw new Error('broken on purpose');
+      return simulated(run, 0);
+    },
+  });
+  const [comparedRun] = harness.app.lanes();
+  comparedRun?.actions.setMode('tunable');
+  for (let i = 0; i < 5; i++) harness.frame();
+  expect(comparedRun?.store.getState().trouble?.key).toBe('runFailed');
+  playUntil(harness, 4 * SECOND);
+  comparedRun?.actions.setMode('ap');
+  rest(harness);
+  expectMatchesStandalone(harness);
+});
+
+test('a compared system that throws with a request in flight does not block later interventions', () => {
+  const harness = compared(['cp'], {
+    createSimulation: (run) => {
+      if (run.mode === 'tunable') throw new Error('broken on purpose');
+      return simulated(run, 0);
+    },
+  });
+  const { actions } = harness.app;
+  const [comparedRun] = harness.app.lanes();
+  actions.setMode('ap');
+  rest(harness);
+  actions.cut(ISLAND);
+  playUntil(harness, 2 * SECOND);
+  actions.setSpeed(1 / 25);
+  actions.pay('asha', 100);
+  const waits = () => comparedRun?.store.getState().slice.phones[0]?.last?.outcome === null;
+  harness.until(({ slice }) => slice.phones[0]?.last?.outcome === 'ok' && waits());
+  comparedRun?.actions.setMode('tunable');
+  rest(harness);
+  expect(comparedRun?.store.getState().trouble?.key).toBe('runFailed');
+  actions.pay('asha', 100);
+  rest(harness);
+  expect(interventionsOf(harness)[0]?.map(({ kind }) => kind)).toEqual(['cut', 'invoke', 'invoke']);
+  actions.dismissNotice();
+  actions.cut(ISLAND);
+  rest(harness);
+  expect(harness.state().notice?.key).toBe('handNothing');
+});
+
+test('a saved link restores the same compared systems at the same time', () => {
+  const harness = compared();
+  harness.app.actions.cut(ISLAND);
+  playUntil(harness, 3 * SECOND);
+  harness.app.lanes()[1]?.actions.tune([{ path: 'services.main.write', value: 2 }]);
+  rest(harness);
+  harness.app.save();
+  const { fragment } = harness.address;
+  const again = openAppHarness({ fragment });
+  again.until(
+    () => again.app.lanes().length === 2 && again.app.lanes().every((one) => one.frame()),
+  );
+  rest(again);
+  expect(shown(again)).toEqual(shown(harness));
+  expectMatchesStandalone(again);
+});

@@ -1,0 +1,131 @@
+/** The diagram builder replays the run; its output must not depend on earlier seeks. */
+import { describe, expect, test } from 'vitest';
+import { createSimulation } from '../../src/engine/index.ts';
+import type { Run } from '../../src/engine/index.ts';
+import { MOST_DRAWN } from '../../src/worker/space-time/select-messages.ts';
+import type { DiagramFilter, Diagram } from '../../src/worker/space-time/messages.ts';
+import {
+  MAX_LOGGED_MESSAGES,
+  DiagramBuilder,
+} from '../../src/worker/space-time/diagram-builder.ts';
+import { ISLAND, pay, runOf } from '../engine/runs.ts';
+import { OPENING_INTERVENTIONS, runWith } from './opening-run.ts';
+
+/** By this time, 200 clients have sent more messages than the builder retains. */
+const UNTIL = 12_000_000;
+const PORTS = { createSimulation, wallMs: () => 0 };
+const FILTER: DiagramFilter = {
+  until: 0,
+  span: 400_000,
+  people: [0, 1],
+  kinds: ['request', 'copy', 'answer', 'vote', 'repair'],
+  line: null,
+  operation: 0,
+  folded: true,
+  chosen: null,
+};
+
+function buildDiagram(builder: DiagramBuilder, filter: Partial<DiagramFilter>): Diagram {
+  const asked = { ...FILTER, ...filter };
+  while (builder.approach(asked, 1) < asked.until);
+  return builder.look(asked);
+}
+
+/** Ignores `dueAt` of messages in flight, because a later reroute overwrites it. */
+const told = (diagram: Diagram): unknown => ({
+  ...diagram,
+  messages: diagram.messages.map(({ dueAt, ...rest }) => [rest, rest.fate === 'flying' || dueAt]),
+});
+
+const fresh = (run: Run, filter: Partial<DiagramFilter>): Diagram =>
+  buildDiagram(new DiagramBuilder(run, PORTS), filter);
+
+describe('the diagram builder', () => {
+  test.each(['cp', 'ap'] as const)(
+    'gives the same diagram regardless of earlier seeks (%s)',
+    (mode) => {
+      const run = runWith(mode);
+      const builder = new DiagramBuilder(run, PORTS);
+      for (const until of [2_100_000, 4_000_000, 1_050_000, 2_450_000, 2_440_000, 1_200_000]) {
+        const diagram = buildDiagram(builder, { until });
+        expect(told(diagram)).toEqual(told(fresh(run, { until })));
+        expect(diagram.messages.length).toBeGreaterThan(5);
+      }
+    },
+  );
+
+  test('follows new interventions, branches and mode changes', () => {
+    const run = runWith('ap');
+    const builder = new DiagramBuilder(
+      { ...run, interventions: OPENING_INTERVENTIONS.slice(0, 3) },
+      PORTS,
+    );
+    buildDiagram(builder, { until: 2_300_000 });
+    for (const interventions of [
+      OPENING_INTERVENTIONS,
+      OPENING_INTERVENTIONS.slice(0, 2),
+      [pay(500_000, 'ravi', 50)],
+      OPENING_INTERVENTIONS,
+    ]) {
+      const forked = { ...run, interventions };
+      builder.follow(forked);
+      expect(buildDiagram(builder, { until: 2_700_000 })).toEqual(
+        fresh(forked, { until: 2_700_000 }),
+      );
+    }
+    const other = runWith('cp');
+    builder.follow(other);
+    expect(buildDiagram(builder, { until: 2_700_000 })).toEqual(fresh(other, { until: 2_700_000 }));
+  });
+
+  test('counts every message from 200 clients as drawn or omitted, and caps the number drawn', () => {
+    const run = runOf({ settings: [{ path: 'crowd.size', value: 200 }] });
+    const builder = new DiagramBuilder(run, PORTS);
+    const all = ['request', 'copy', 'answer', 'vote', 'repair', 'beat'] as const;
+    for (const folded of [true, false]) {
+      const { messages, leftOut, stretches } = buildDiagram(builder, {
+        until: UNTIL,
+        span: 500_000,
+        kinds: all,
+        folded,
+      });
+      expect(messages.length).toBeLessThanOrEqual(MOST_DRAWN);
+      expect(leftOut.people).toBeGreaterThan(100);
+      if (folded) expect(leftOut.folded).toBeGreaterThan(1000);
+      else expect(leftOut.many).toBeGreaterThan(1000);
+      if (!folded) continue;
+      // Counts the messages independently with a second simulation.
+      const simulation = createSimulation(run);
+      const met = new Set<number>();
+      simulation.runUntil(stretches[0]!.from - 1);
+      for (;;) {
+        for (const { id } of simulation.flights(0)) met.add(id);
+        if (simulation.nextAt() > UNTIL) break;
+        simulation.runUntil(simulation.nextAt());
+      }
+      const told = leftOut.people + leftOut.kinds + leftOut.folded + leftOut.many;
+      expect(told + messages.length).toBe(met.size);
+      // The run exceeds the retention limit, so older messages were evicted.
+      expect(simulation.messages.sent).toBeGreaterThan(MAX_LOGGED_MESSAGES);
+    }
+  });
+
+  test('hides repeating messages and collapses their time', () => {
+    // The minority side requests votes unsuccessfully for 10 s.
+    const run = runOf({
+      interventions: [
+        pay(1_000_000, 'asha', 100),
+        { kind: 'cut', at: 2_000_000, fibres: ISLAND },
+        pay(12_000_000, 'ravi', 100),
+      ],
+    });
+    const filter = { until: 12_500_000, span: 1_000_000 };
+    const [short, long] = [true, false].map((folded) => fresh(run, { ...filter, folded }));
+    const payments = (diagram: Diagram): number => diagram.operations.length;
+    expect([payments(short!), payments(long!)]).toEqual([2, 1]);
+    expect(short!.leftOut.folded).toBeGreaterThan(300);
+    expect(long!.leftOut.folded).toBe(0);
+    const asked = fresh(run, { ...filter, kinds: ['beat'] });
+    expect(asked.messages.length).toBeGreaterThan(100);
+  });
+});

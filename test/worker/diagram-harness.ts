@@ -1,0 +1,44 @@
+/** Runs the diagram worker in-process, cloning messages as postMessage does. */
+import { createSimulation } from '../../src/engine/index.ts';
+import type { OpenDiagramWorker } from '../../src/worker/space-time/client.ts';
+import { serveDiagramWorker } from '../../src/worker/space-time/serve.ts';
+
+export interface DiagramHarness {
+  readonly open: OpenDiagramWorker;
+  /** Number of workers opened so far. */
+  readonly opened: () => number;
+  readonly closed: () => number;
+  /** Kills the most recently opened worker. */
+  readonly kill: () => void;
+}
+
+export function openDiagramHarness(): DiagramHarness {
+  let [opened, closed] = [0, 0];
+  let kill = (): void => undefined;
+  const open: OpenDiagramWorker = (hear, died) => {
+    opened++;
+    kill = () => died('killed');
+    let gone = false;
+    const serve = serveDiagramWorker({
+      createSimulation,
+      wallMs: () => 0,
+      post: (message) => {
+        const sent = structuredClone(message);
+        queueMicrotask(() => {
+          if (!gone) hear(sent);
+        });
+      },
+      later: (work) => queueMicrotask(work),
+    });
+    return {
+      ask: (question) => serve(structuredClone(question)),
+      close: () => {
+        gone = true;
+        closed++;
+        // Worst case: some browsers also report a closed worker as dead.
+        queueMicrotask(() => died('closed'));
+      },
+    };
+  };
+  return { open, opened: () => opened, closed: () => closed, kill: () => kill() };
+}

@@ -1,0 +1,87 @@
+/** A run too large for a link is saved as text, in both per-tab and shared storage. */
+import { expect, test } from 'vitest';
+import { blankRun, initialState } from '../../src/store/run/initial.ts';
+import { Autosave } from '../../src/store/app/autosave.ts';
+import { NOTHING_SAVED } from '../../src/store/persistence/saved.ts';
+import type { Storage } from '../../src/store/state/storage.ts';
+import * as workshop from '../../src/store/app/lazy-features.ts';
+
+/** A fake storage with a quota of `room` characters. */
+function storageOf(room = Infinity): Storage {
+  const kept = new Map<string, string>();
+  return {
+    getItem: (key) => kept.get(key) ?? null,
+    setItem: (key, value) => {
+      const others = [...kept].filter(([other]) => other !== key);
+      const used = others.reduce((sum, [, text]) => sum + text.length, value.length);
+      if (used > room) throw new Error('QuotaExceededError');
+      kept.set(key, value);
+    },
+  };
+}
+
+const interventions = Array.from({ length: 100 }, (_, index) => ({
+  kind: 'heal' as const,
+  at: 2_000_000 + index,
+  fibres: ['harbour'],
+}));
+/** Two runs, with seeds 7 and 8. */
+const RUNS = [7, 8].map((seed) => ({ ...blankRun('mumbai', seed), interventions }));
+
+/** Simulates opening or reloading a tab with these storages. */
+function openTab(storage: Storage, tab: Storage) {
+  const late = { now: () => workshop, load: () => Promise.resolve(workshop) };
+  const address = { read: () => '', write: () => undefined };
+  const keeper = new Autosave({ storage, tab, address, workshop: late });
+  const state = initialState(NOTHING_SAVED, false);
+  return {
+    /** Saves the run with this seed. An empty `fragment` means that the run is too large for a link. */
+    save: (seed: number, playhead: number, fragment = '') =>
+      keeper.save({ ...state, run: RUNS[seed - 7]!, playhead }, true, () => fragment),
+    left: () => {
+      const link = keeper.lastSession(workshop);
+      return link && { seed: link.run.seed, playhead: link.playhead };
+    },
+  };
+}
+
+/** A quota that fits the preferences but not the run. */
+const FULL = 1_000;
+
+test('if shared storage is full, the tab keeps its run and the older shared run is cleared', () => {
+  const [shared, tab] = [storageOf(FULL), storageOf()];
+  shared.setItem('cap-local-run', 'an older run');
+  openTab(shared, tab).save(7, 5_000_000);
+  expect(openTab(shared, tab).left()).toEqual({ seed: 7, playhead: 5_000_000 });
+  expect(openTab(shared, storageOf()).left()).toBeNull();
+  expect(shared.getItem('cap-local-run')).toBe('');
+});
+
+test('if per-tab storage is full, the run is restored from shared storage', () => {
+  const [shared, tab] = [storageOf(), storageOf(FULL)];
+  openTab(shared, tab).save(7, 5_000_000);
+  expect(openTab(shared, tab).left()).toEqual({ seed: 7, playhead: 5_000_000 });
+});
+
+test('a second tab saving a short link does not delete the first tab’s saved run', () => {
+  const shared = storageOf();
+  openTab(shared, storageOf()).save(7, 5_000_000);
+  const kept = shared.getItem('cap-local-run');
+  expect(kept).toContain('"seed":7');
+  openTab(shared, storageOf()).save(8, 1_000_000, '1.short');
+  expect(shared.getItem('cap-local-run')).toBe(kept);
+});
+
+test('shared storage holds the run whose playhead changed most recently', () => {
+  const shared = storageOf();
+  const [first, second] = [openTab(shared, storageOf()), openTab(shared, storageOf())];
+  const anotherDay = () => openTab(shared, storageOf()).left();
+  first.save(7, 5_000_000);
+  second.save(8, 1_000_000);
+  expect(anotherDay()).toEqual({ seed: 8, playhead: 1_000_000 });
+  // Saving an unchanged playhead does not overwrite the other tab's newer run.
+  first.save(7, 5_000_000);
+  expect(anotherDay()).toEqual({ seed: 8, playhead: 1_000_000 });
+  first.save(7, 6_000_000);
+  expect(anotherDay()).toEqual({ seed: 7, playhead: 6_000_000 });
+});

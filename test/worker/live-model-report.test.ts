@@ -1,0 +1,96 @@
+/** The live consistency-model report for the displayed run. */
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { watchConsistency } from '../../src/store/jobs/run-consistency.ts';
+import type { RunConsistencyReport } from '../../src/store/jobs/run-consistency.ts';
+import type { ToJudge } from '../../src/worker/check/messages.ts';
+import type { OpenJudge } from '../../src/worker/check/client.ts';
+import { openCheckHarness } from './check-harness.ts';
+import { openAppHarness } from './app-harness.ts';
+
+test('rechecks consistency only after new operations and sends only those to the worker', async () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const { app, until, frame, state } = openAppHarness();
+  app.actions.skipOpening();
+  const pay = (answered: number): void => {
+    app.actions.pay('asha', 100);
+    until(
+      ({ slice }) => slice.operations.filter(({ outcome }) => outcome === 'ok').length === answered,
+    );
+  };
+  pay(1);
+
+  const harness = openCheckHarness();
+  const asked: ToJudge[] = [];
+  const open: OpenJudge = (hear, died) => {
+    const judge = harness.open(hear, died);
+    const ask = (question: ToJudge): void => {
+      asked.push(question);
+      judge.ask(question);
+    };
+    return { ...judge, ask };
+  };
+  const heard: (RunConsistencyReport | null)[] = [];
+  const stop = watchConsistency(app, (climbed) => heard.push(climbed), open);
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect(heard).toHaveLength(1);
+  expect(heard[0]?.promises.ladder?.rungs.linearizable).toMatchObject({
+    verdict: 'ok',
+    checked: 1,
+  });
+
+  // Time passing without new operations triggers no check.
+  for (let i = 0; i < 100; i++) frame();
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect(heard).toHaveLength(1);
+
+  asked.length = 0;
+  pay(2);
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect(heard.at(-1)?.operations).toBe(state().slice.operations);
+  expect(heard.at(-1)?.promises.ladder?.rungs.linearizable.checked).toBe(2);
+  const changes = asked.flatMap((one) => (one.kind === 'operations' ? one.news.changed : []));
+  expect(new Set(changes.map(([at]) => at))).toEqual(new Set([1]));
+
+  // A killed worker is replaced and receives the whole history again.
+  const last = heard.at(-1);
+  const count = heard.length;
+  harness.kill();
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect(heard).toHaveLength(count + 1);
+  expect(heard.at(-1)).toEqual(last);
+  expect(harness.opened()).toBe(2);
+
+  stop();
+  const before = heard.length;
+  pay(3);
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect(heard).toHaveLength(before);
+  expect(harness.closed()).toBe(2);
+  app.stop();
+});
+
+test.each([1, 2])(
+  'the consistency report retries once if its worker cannot start, with %i failed starts',
+  async (missing) => {
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
+    const { app } = openAppHarness();
+    const harness = openCheckHarness();
+    let asked = 0;
+    const heard: (RunConsistencyReport | null)[] = [];
+    const stop = watchConsistency(
+      app,
+      (climbed) => heard.push(climbed),
+      (...listeners) => {
+        if (++asked <= missing) throw new Error('no workers here');
+        return harness.open(...listeners);
+      },
+    );
+    await vi.advanceTimersByTimeAsync(10_000);
+    expect(asked).toBe(2);
+    expect(heard.map((climbed) => climbed !== null)).toEqual([missing === 1]);
+    stop();
+    app.stop();
+  },
+);

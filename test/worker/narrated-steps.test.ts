@@ -1,0 +1,36 @@
+/** Narrated stepping through a run, as presenter view does it. */
+import { expect, test, vi } from 'vitest';
+import { openAppHarness } from './app-harness.ts';
+
+vi.setConfig({ testTimeout: 120_000 });
+
+test('narrated steps stop at the run’s start and, going forward, once the replicas converge', () => {
+  const harness = openAppHarness();
+  const { app, state } = harness;
+  const settle = (): void => {
+    for (let i = 0; i < 40; i++) harness.frame();
+  };
+  const step = (direction: 1 | -1) => {
+    app.actions.travel({ kind: 'step', by: 'told', direction });
+    settle();
+    return state().travels?.stepped?.at;
+  };
+  const numbers = () => app.frame()!.replicas.map(({ value }) => value);
+  app.actions.skipOpening();
+  harness.until(({ playhead }) => playhead > 1_500_000);
+  app.actions.cut(['airoli']);
+  settle();
+  app.actions.pay('ravi', 300);
+  harness.until(({ slice }) => slice.phones[1]?.last?.outcome === 'ok');
+  app.actions.play(false);
+  settle();
+  // Ravi's reply precedes full replication. The remaining replication is not a step of its own.
+  expect(step(-1)).toBe(state().slice.phones[1]!.last!.finishedAt);
+  expect(new Set(numbers()).size).toBe(2);
+  expect(step(1)).toBe(null);
+  expect(numbers()).toEqual([300, 300, 300, 300, 300]);
+  while (step(-1) !== null) expect(state().playhead).toBeGreaterThan(0);
+  expect(state()).toMatchObject({ playhead: 0, slice: { cuts: {} } });
+  expect(step(1)).toBe(state().run.interventions[0]!.at);
+  expect(Object.keys(state().slice.cuts)).toEqual(['airoli']);
+});

@@ -1,0 +1,24 @@
+/** The opening's interventions and helpers that build runs from them, for the worker tests. */
+import type { Intervention, Mode, Run } from '../../src/engine/index.ts';
+import type { RunCheckpoint } from '../../src/worker/run/messages.ts';
+import { ISLAND, pay, runOf } from '../engine/runs.ts';
+
+export const OPENING_INTERVENTIONS: Intervention[] = [
+  pay(1_000_001, 'asha', 100),
+  { kind: 'cut', at: 1_500_000, fibres: ISLAND },
+  pay(2_000_000, 'asha', 400),
+  pay(2_400_000, 'ravi', 300),
+  { kind: 'heal', at: 3_000_000, fibres: ISLAND },
+];
+
+export function runWith(
+  mode: Mode,
+  interventions: Intervention[] = OPENING_INTERVENTIONS,
+  seed = 5,
+): Run {
+  return runOf({ mode, interventions, seed });
+}
+
+export function checkpointAt(run: Run, playhead = 0): RunCheckpoint {
+  return { run, playhead, frontier: playhead, branches: [], undone: [] };
+}

@@ -1,0 +1,41 @@
+/** What the map predicts for a departure board must match the replies to actual reads there. */
+import { expect, test } from 'vitest';
+import { createSimulation, ENGINE_REVISION } from '../../src/engine/index.ts';
+import type { OperationRecord, Run } from '../../src/engine/index.ts';
+import { SYSTEMS } from '../../src/engine/systems/deprecated.ts';
+
+const TRAINS = SYSTEMS.find(({ scenario }) => scenario.name === 'trains')!;
+const SECOND = 1_000_000;
+/** Reads within this margin of the cut or repair are skipped, as their replies may span the change. */
+const PATIENCE = SECOND;
+const TURNS = [20, 40].map((at) => at * SECOND);
+
+const runOf = (name: string): Run => ({
+  ...TRAINS.runs[name]!,
+  seed: 5,
+  engineRevision: ENGINE_REVISION,
+});
+const isLook = ({ op, outcome, invokedAt }: OperationRecord): boolean =>
+  op.f === 'read' &&
+  outcome !== null &&
+  TURNS.every((turn) => invokedAt + PATIENCE < turn || invokedAt >= turn + PATIENCE);
+
+test.each(['cut-cp', 'cut-dark'])(
+  'the map’s predicted read results match the actual replies in %s',
+  (name) => {
+    const run = runOf(name);
+    const over = createSimulation(run);
+    over.runUntil(60 * SECOND);
+    const looks = over.history.filter(isLook);
+    const simulation = createSimulation(run);
+    const wrong = looks.filter(({ invokedAt, replica, op, outcome, reply }) => {
+      simulation.runUntil(invokedAt);
+      const predicted = simulation.looks('boards', op.key)[replica]!;
+      if ((predicted !== null) !== (outcome === 'ok')) return true;
+      // Allows 200 ms, because a heartbeat may arrive while the read is in flight.
+      return Math.abs((predicted?.age ?? 0) - (reply?.age ?? 0)) > 200_000;
+    });
+    expect(looks.length).toBeGreaterThan(300);
+    expect(wrong.map(({ invokedAt, replica }) => [invokedAt, replica])).toEqual([]);
+  },
+);

@@ -1,0 +1,117 @@
+/** Timeline queries beyond the playhead, and how their work is split into small slices. */
+import { expect, test, vi } from 'vitest';
+import { builtIn, createSimulation } from '../../src/engine/index.ts';
+import type { Run } from '../../src/engine/index.ts';
+import { advanceSimulation } from '../../src/worker/run/advance.ts';
+import type { RunQueryResult } from '../../src/worker/run/messages.ts';
+import { takePicture } from '../../src/worker/run/picture.ts';
+import { RunHost, STRIDE } from '../../src/worker/run/run-host.ts';
+import { StepReader, stepsOf } from '../../src/worker/run/steps.ts';
+import type { Stride } from '../../src/worker/run/steps.ts';
+import { QueryRunner } from '../../src/worker/run/queries.ts';
+import { pay } from '../engine/runs.ts';
+import { OPENING_INTERVENTIONS, runWith, checkpointAt } from './opening-run.ts';
+
+const sorted = (times: readonly number[]): readonly number[] => times.toSorted((a, b) => a - b);
+
+test('reading a run’s steps incrementally gives the same times as reading them at once', () => {
+  const simulation = createSimulation(runWith('ap', OPENING_INTERVENTIONS));
+  const reader = new StepReader();
+  const pieces: ReturnType<typeof stepsOf>[] = [];
+  while (simulation.now < 6_000_000) {
+    simulation.runUntil(simulation.now + 130_000);
+    pieces.push(reader.read(simulation));
+  }
+  const whole = stepsOf(simulation);
+  for (const kind of ['event', 'decision', 'fault', 'contradiction'] as const) {
+    expect(whole[kind].length).toBeGreaterThan(0);
+    expect(sorted(pieces.flatMap((piece) => piece[kind]))).toEqual(sorted(whole[kind]));
+  }
+});
+
+test('a leader change counts as a decision step, and every protocol note as an event step', () => {
+  const simulation = createSimulation(runWith('cp', OPENING_INTERVENTIONS), { notes: true });
+  simulation.runUntil(6_000_000);
+  const { notes } = simulation;
+  const led = notes.filter(({ note }) => note.kind === 'became-leader').map(({ time }) => time);
+  expect(led.length).toBeGreaterThan(0);
+  const { decision, event } = stepsOf(simulation);
+  expect(decision).toEqual(expect.arrayContaining(led));
+  expect(event).toEqual(expect.arrayContaining(notes.map(({ time }) => time)));
+});
+
+interface Search {
+  readonly found: RunQueryResult | undefined;
+  /** Total simulated time. `longest` is the most simulated between two yields. */
+  readonly total: number;
+  readonly longest: number;
+}
+
+/** Searches for the next step after `from`. `back` is how far `from` is behind the latest played time. */
+function searched(run: Run, from: number, by: Stride = 'fault', back = 0): Search {
+  // Each clock read advances the clock by 1 ms.
+  let wall = 0;
+  const ports = { createSimulation, wallMs: () => wall++ };
+  const host = new RunHost({ ...checkpointAt(run, from), frontier: from + back }, ports);
+  while (host.work(8)) if (wall > 1e6) throw new Error('never ahead');
+  const answers: RunQueryResult[] = [];
+  const scholar = new QueryRunner(host, ports, (answer) => answers.push(answer));
+  let [simulated, longest, total] = [0, 0, 0];
+  vi.spyOn(host, 'advance').mockImplementation((simulation, target) => {
+    simulated += target - simulation.now;
+    if (total + simulated > 300_000_000) throw new Error('never ends');
+    advanceSimulation(simulation, run.interventions, target);
+  });
+  scholar.begin({ kind: 'step', question: 1, by, direction: 1, from });
+  for (let more = true; more;) {
+    simulated = 0;
+    more = scholar.work(8);
+    longest = Math.max(longest, simulated);
+    total += simulated;
+  }
+  return { found: answers[0], total, longest };
+}
+
+test('finds a distant step in small slices and returns the events at exactly that time', () => {
+  const at = 21_234_567;
+  const run = runWith('ap', [{ kind: 'crash', at, host: 'bkc' }]);
+  const { found, longest } = searched(run, 1_000_000);
+  const straight = createSimulation(run);
+  straight.runUntil(at);
+  const lines = straight.chronicle.filter(({ last }) => last === at);
+  expect(lines.map(({ happening }) => happening.kind)).toContain('crashed');
+  expect(found).toEqual({
+    kind: 'step',
+    question: 1,
+    by: 'fault',
+    direction: 1,
+    at,
+    lines,
+    end: null,
+  });
+  expect(longest).toBeLessThanOrEqual(10 * STRIDE);
+});
+
+test('a search that finds no step simulates its range only once', () => {
+  const run = runWith('ap', [pay(40_000_000, 'ravi', 300)]);
+  const { found, total } = searched(run, 1_000_000);
+  expect(found).toMatchObject({ kind: 'step', at: null, end: null });
+  expect(total).toBeLessThanOrEqual(60_000_000);
+});
+
+test('a narrated search ends exactly at its limit even if replicas change at that time', () => {
+  const scenario = { ...builtIn('mumbai')!, timeline: [pay(61_000_000, 'asha', 300)] };
+  const settings = [{ path: 'services.main.write', value: 5 }];
+  const run = { ...runWith('tunable', []), scenario, settings };
+  const straight = createSimulation(run);
+  const heard = () => takePicture(straight).replicas.filter(({ value }) => value === 300).length;
+  straight.runUntil(61_000_000);
+  while (heard() < 2) straight.runUntil(straight.now + 100);
+  const end = straight.now;
+  // One stride later a third replica has the value, so sampling per stride would miss this state.
+  const back = 500;
+  straight.runUntil(end - back + STRIDE);
+  expect(heard()).toBeGreaterThan(2);
+  const { found } = searched(run, end - 60_000_000 - back, 'told', back);
+  expect(found).toMatchObject({ kind: 'step', at: null, end });
+});

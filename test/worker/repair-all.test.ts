@@ -1,0 +1,153 @@
+/** "Repair all" fixes every fault as a single undoable step. */
+import * as fc from 'fast-check';
+import { expect, test, vi } from 'vitest';
+import { createSimulation } from '../../src/engine/index.ts';
+import { openFragment } from '../../src/store/persistence/documents.ts';
+import { setIntervention } from '../../src/store/run/fault-settings.ts';
+import type { UntimedIntervention } from '../../src/store/state/state.ts';
+import { repairInterventions } from '../../src/worker/run/repair-all.ts';
+import { openAppHarness } from './app-harness.ts';
+import type { AppHarness } from './app-harness.ts';
+
+// Generous timeout for busy machines; the number of runs bounds the work.
+vi.setConfig({ testTimeout: 60_000 });
+
+const BROKEN: readonly UntimedIntervention[] = [
+  { kind: 'cut', fibres: ['harbour', 'airoli'] },
+  { kind: 'crash', host: 'worli' },
+  { kind: 'pause', host: 'bkc' },
+  { kind: 'skew', host: 'vashi', offset: 2_000_000 },
+  setIntervention('disk', 'andheri', 20_000),
+  setIntervention('loss', 'coast-road', 0.2),
+  setIntervention('extra', 'coast-road', 100_000),
+  { kind: 'block', pairs: [['worli', 'bkc']] },
+  { kind: 'hold', pairs: [['bkc', 'worli']] },
+];
+
+function freePlay(): AppHarness {
+  const harness = openAppHarness();
+  harness.app.actions.skipOpening();
+  harness.until(({ beat, replaying }) => beat === null && replaying === null);
+  harness.app.actions.play(false);
+  return harness;
+}
+
+/** Waits until the run has `count` interventions and the summary and frame reflect them. */
+function settle(harness: AppHarness, count: number): void {
+  harness.until(({ run }) => run.interventions.length === count);
+  for (let i = 0; i < 40; i++) harness.frame();
+}
+
+/** The interventions needed to repair the faults still active at the playhead. */
+function pendingRepairs(harness: AppHarness): UntimedIntervention[] {
+  const { run, playhead } = harness.state();
+  const simulation = createSimulation(run);
+  simulation.runUntil(playhead);
+  return repairInterventions(simulation);
+}
+
+test('“Repair all” fixes all faults at one instant, undoes as one step and replays identically', () => {
+  fc.assert(
+    fc.property(fc.shuffledSubarray([...BROKEN], { minLength: 2 }), (faults) => {
+      const harness = freePlay();
+      const { actions } = harness.app;
+      faults.forEach((fault, i) => {
+        actions.hand(fault);
+        settle(harness, i + 1);
+      });
+      const broken = pendingRepairs(harness);
+      expect(broken).toHaveLength(faults.length);
+      actions.repairAll();
+      settle(harness, 2 * faults.length);
+      expect(pendingRepairs(harness)).toEqual([]);
+      expect(harness.state().notice).toMatchObject({ key: 'mended', action: 'undo' });
+      const { run, playhead, slice } = harness.state();
+      expect(new Set(run.interventions.slice(faults.length).map(({ at }) => at)).size).toBe(1);
+      const again = createSimulation(run);
+      again.runUntil(playhead);
+      expect(again.traceHash()).toBe(slice.traceHash);
+
+      actions.undo();
+      settle(harness, faults.length);
+      expect(pendingRepairs(harness)).toEqual(broken);
+      expect(harness.state().notice).toMatchObject({ key: 'undone', parameters: { kind: 'mend' } });
+      actions.redo();
+      settle(harness, 2 * faults.length);
+      expect(harness.state().run).toEqual(run);
+      expect(pendingRepairs(harness)).toEqual([]);
+    }),
+    { numRuns: 6 },
+  );
+});
+
+test('“Repair all” covers a fault injected just before it, and a second press does nothing', () => {
+  const harness = freePlay();
+  const { actions } = harness.app;
+  actions.hand({ kind: 'cut', fibres: ['harbour', 'airoli'] });
+  actions.hand({ kind: 'pause', host: 'bkc' });
+  // No frame runs between this crash and the repair.
+  actions.hand({ kind: 'crash', host: 'worli' });
+  actions.repairAll();
+  actions.repairAll();
+  harness.until(({ run }) => run.interventions.length === 6);
+  expect(pendingRepairs(harness)).toEqual([]);
+  for (let i = 0; i < 40; i++) harness.frame();
+  expect(harness.state().run.interventions).toHaveLength(6);
+  expect(harness.state().notice).toMatchObject({ key: 'nothingBroken' });
+});
+
+test('“Repair all” reports that nothing is broken, noting an active storm', () => {
+  const harness = freePlay();
+  const { actions } = harness.app;
+  actions.repairAll();
+  harness.until(({ notice }) => notice !== null);
+  expect(harness.state().notice).toEqual({ key: 'nothingBroken', parameters: { storm: 0 } });
+  actions.hand({ kind: 'storm', fibres: ['harbour'], duration: 5_000_000 });
+  settle(harness, 1);
+  actions.repairAll();
+  harness.until(({ notice }) => notice?.key === 'nothingBroken');
+  expect(harness.state().notice).toEqual({ key: 'nothingBroken', parameters: { storm: 1 } });
+  expect(harness.state().run.interventions).toHaveLength(1);
+});
+
+test('“Repair all” with a single fault shows that repair’s own notice', () => {
+  const harness = freePlay();
+  const { actions } = harness.app;
+  actions.hand({ kind: 'crash', host: 'worli' });
+  settle(harness, 1);
+  actions.repairAll();
+  settle(harness, 2);
+  expect(harness.state().notice).toMatchObject({
+    key: 'handDone',
+    hand: { kind: 'restart', host: 'worli' },
+  });
+});
+
+test('a link copied right after an intervention, undo or redo never has the previous run’s hash', () => {
+  const harness = freePlay();
+  const { actions } = harness.app;
+  actions.link({});
+  const honest = (): void => {
+    let linksWithHash = 0;
+    for (let i = 0; i < 12; i++) {
+      const opened = openFragment(actions.link({}).fragment);
+      if (!opened.ok) throw new Error('a bad link');
+      const { run, playhead, prefixHash } = opened.link;
+      if (prefixHash !== null) {
+        linksWithHash++;
+        const again = createSimulation(run);
+        again.runUntil(playhead);
+        expect(again.prefixHash()).toBe(prefixHash);
+      }
+      harness.frame();
+    }
+    // Guards against passing trivially with links that never have a hash.
+    expect(linksWithHash).toBeGreaterThan(0);
+  };
+  actions.hand({ kind: 'crash', host: 'worli' });
+  honest();
+  for (const act of [actions.undo, actions.redo]) {
+    act();
+    honest();
+  }
+});

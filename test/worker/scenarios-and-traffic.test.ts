@@ -1,0 +1,101 @@
+/** Switching scenarios and adding background traffic in the real app. */
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { decodeLink } from '../../src/share/link.ts';
+import { answeredRows } from '../../src/ui/text/counts.ts';
+import { en } from '../../src/i18n/en.ts';
+import { openAppHarness } from './app-harness.ts';
+import type { AppHarness } from './app-harness.ts';
+
+function freePlay(): AppHarness {
+  const harness = openAppHarness({ reducedMotion: true });
+  onTestFinished(() => harness.app.stop());
+  harness.app.actions.skipOpening();
+  for (let i = 0; i < 20; i++) harness.frame();
+  return harness;
+}
+
+const india = (harness: AppHarness): void => {
+  harness.app.actions.openStage('india');
+  harness.until(({ scenario, slice }) => scenario.name === 'india' && slice.leader !== null);
+};
+
+describe('opening another scenario', () => {
+  it('starts it playing with a leader and its own clients, and can switch back', () => {
+    const harness = freePlay();
+    india(harness);
+    const { state, app, until } = harness;
+    expect(state()).toMatchObject({ playing: true, panel: null, beat: null });
+    expect(state().slice.phones.map(({ client }) => client)).toEqual([
+      'meera',
+      'kabir',
+      'divya',
+      'lata',
+    ]);
+    app.actions.openStage('mumbai');
+    until(({ scenario }) => scenario.name === 'mumbai');
+    expect(state().run).toMatchObject({ scenario: 'mumbai', settings: [], interventions: [] });
+  });
+
+  it('then cutting Mumbai–Delhi reports the detour and its added latency', () => {
+    const harness = freePlay();
+    india(harness);
+    const { state, app, until } = harness;
+    app.actions.cut(['mumbai-delhi']);
+    until(({ slice }) => slice.cuts['mumbai-delhi'] !== undefined);
+    expect(state().notice).toMatchObject({
+      key: 'reroutedOneMore',
+      // Two hops of 25 and 22.5 ms instead of one of 20.
+      parameters: { via: 'bengaluru', extra: 27_500, joins: 'delhi' },
+    });
+    expect(state().slice.groups).toHaveLength(1);
+    // Waits for routes to converge; until then messages are still sent into the cut link.
+    const cutAt = state().slice.cutSince ?? 0;
+    until(({ playhead }) => playhead > cutAt + 500_000);
+    app.actions.pay('kabir', 100);
+    until(({ slice }) => slice.phones[1]?.last?.outcome === 'ok');
+  });
+});
+
+describe('adding background traffic', () => {
+  it('replays the same interventions and stores the traffic level in the link', () => {
+    const { app, state, until } = freePlay();
+    app.actions.pay('asha', 400);
+    until(({ slice }) => slice.phones[0]?.last?.outcome === 'ok');
+    const paid = state().slice.operations.find(({ byHand }) => byHand)!;
+    app.actions.refit('crowd.size', 12);
+    until(({ scenario }) => scenario.crowd?.size === 12);
+    until(({ slice }) => slice.operations.some(({ byHand }) => byHand));
+    expect(state().run.interventions).toHaveLength(1);
+    expect(state().slice.operations.find(({ byHand }) => byHand)).toMatchObject({
+      client: paid.client,
+      invokedAt: paid.invokedAt,
+    });
+    until(({ slice }) => slice.operations.length > 30);
+    // Background clients never use the phones' wallet.
+    const { slice, scenario } = state();
+    const key = scenario.clients[0]?.key;
+    expect(slice.operations.filter(({ op }) => op.key === key).every(({ byHand }) => byHand)).toBe(
+      true,
+    );
+    const opened = decodeLink(app.actions.link({}).fragment);
+    expect(opened.ok && opened.value.run.settings).toEqual([{ path: 'crowd.size', value: 12 }]);
+    app.actions.refit('crowd.size', 0);
+    until((now) => now.scenario.clients.length === 2);
+  });
+
+  it('keeps queues bounded under overload, and the table’s rows sum to all requests', () => {
+    const { app, state, until } = freePlay();
+    app.actions.refit('crowd.size', 200);
+    app.actions.refit('services.main.serviceMicros', 1000);
+    until(({ slice }) => slice.operations.some(({ why }) => why === 'overload'));
+    const { slice } = state();
+    const answered = slice.operations.filter(
+      ({ outcome }) => outcome === 'ok' || outcome === 'declined',
+    );
+    const closed = slice.operations.filter(({ outcome }) => outcome !== null).length;
+    const rows = answeredRows(en, state());
+    expect(rows.reduce((sum, row) => sum + row.closed, 0)).toBe(closed);
+    expect(rows.reduce((sum, row) => sum + row.answered, 0)).toBe(answered.length);
+    expect(Math.max(...slice.meters.queues)).toBeLessThanOrEqual(33);
+  });
+});

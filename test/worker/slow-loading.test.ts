@@ -1,0 +1,147 @@
+/** No action is lost when lazy features load late or the user acts before the worker replies. */
+import { expect, test, vi } from 'vitest';
+import * as workshop from '../../src/store/app/lazy-features.ts';
+import type { LazyFeatures } from '../../src/store/app/lazy-features.ts';
+import { ISLAND } from '../engine/runs.ts';
+import { openAppHarness } from './app-harness.ts';
+import type { AppHarness, AppHarnessOptions } from './app-harness.ts';
+
+vi.setConfig({ testTimeout: 120_000 });
+
+/** Lazy features that finish loading only when the test calls `come`. */
+function delayedFeatures() {
+  let here: LazyFeatures | null = null;
+  let bring = (): void => undefined;
+  const coming = new Promise<LazyFeatures>((resolve) => {
+    bring = () => {
+      here = workshop;
+      resolve(workshop);
+    };
+  });
+  return {
+    late: { now: () => here, load: () => coming },
+    come: async () => {
+      bring();
+      // Continues after the app's earlier waiters on the same promise have run.
+      await coming.then(() => undefined);
+    },
+  };
+}
+
+const frames = (harness: AppHarness, count: number): void => {
+  for (let i = 0; i < count; i++) harness.frame();
+};
+
+function freePlay(options: AppHarnessOptions = {}): AppHarness {
+  const harness = openAppHarness(options);
+  harness.app.actions.skipOpening();
+  harness.until((state) => state.playhead > 1_100_000);
+  return harness;
+}
+
+const SAVED_STATE = JSON.stringify({ openingSeen: true, fragment: '', playhead: 5 });
+
+test('a saved run is not overwritten while lazy features are still loading', () => {
+  const saved = new Map([
+    ['cap-local', SAVED_STATE],
+    ['cap-local-run', 'the run as text'],
+  ]);
+  const harness = openAppHarness({ saved, workshop: delayedFeatures().late });
+  frames(harness, 300);
+  harness.app.stop();
+  expect(saved.get('cap-local-run')).toBe('the run as text');
+  expect(JSON.parse(saved.get('cap-local') ?? '')).toMatchObject({ fragment: '', playhead: 5 });
+});
+
+test('a mode chosen before lazy features load applies to the run as it is once they have', async () => {
+  const slow = delayedFeatures();
+  const harness = freePlay({ workshop: slow.late });
+  harness.app.actions.setMode('ap');
+  harness.app.actions.cut(ISLAND);
+  harness.until((state) => state.slice.groups.length === 2);
+  await slow.come();
+  harness.until((state) => state.mode === 'ap');
+  expect(harness.state().run.interventions.map(({ kind }) => kind)).toEqual(['cut']);
+});
+
+test('starting the opening cancels a mode change that is waiting for lazy features', async () => {
+  const slow = delayedFeatures();
+  const harness = freePlay({ workshop: slow.late });
+  harness.app.actions.setMode('ap');
+  harness.app.actions.startOpening();
+  await slow.come();
+  frames(harness, 60);
+  expect(harness.state()).toMatchObject({ beat: 'hello', mode: 'cp' });
+});
+
+test('a saved run that loads late does not replace what the user started meanwhile', async () => {
+  const slow = delayedFeatures();
+  const saved = new Map([['cap-local', SAVED_STATE]]);
+  const harness = openAppHarness({ saved, workshop: slow.late });
+  frames(harness, 5);
+  expect(harness.state().replaying).toBe('blank');
+  harness.app.actions.startOpening();
+  frames(harness, 20);
+  await slow.come();
+  frames(harness, 20);
+  expect(harness.state()).toMatchObject({ beat: 'hello', replaying: null });
+});
+
+test('an intervention before any run has loaded is ignored safely', () => {
+  const saved = new Map([['cap-local', SAVED_STATE]]);
+  const harness = openAppHarness({ saved, workshop: delayedFeatures().late });
+  harness.app.actions.hand({ kind: 'crash', host: 'worli' });
+  frames(harness, 1_100);
+  expect(harness.state().trouble).toBeNull();
+  expect(harness.workersOpened()).toBeLessThanOrEqual(1);
+});
+
+test('an intervention made before the previous one is confirmed is queued', () => {
+  const harness = freePlay();
+  harness.app.actions.cut(['harbour']);
+  harness.app.actions.cut(['airoli']);
+  harness.until((state) => state.run.interventions.length === 2);
+  expect(harness.state().run.interventions).toMatchObject([
+    { kind: 'cut', fibres: ['harbour'] },
+    { kind: 'cut', fibres: ['airoli'] },
+  ]);
+});
+
+test('undo and redo are queued behind unconfirmed actions', () => {
+  const harness = freePlay();
+  harness.app.actions.cut(['harbour']);
+  harness.until((state) => state.run.interventions.length === 1);
+  harness.app.actions.undo();
+  harness.app.actions.redo();
+  frames(harness, 30);
+  expect(harness.state().run.interventions).toMatchObject([{ kind: 'cut', fibres: ['harbour'] }]);
+  harness.app.actions.redo();
+  harness.app.actions.cut(['airoli']);
+  harness.app.actions.undo();
+  frames(harness, 30);
+  expect(harness.state().run.interventions).toMatchObject([{ kind: 'cut', fibres: ['harbour'] }]);
+});
+
+test('an intervention superseded by a seed change is neither recorded nor undoable', () => {
+  const harness = freePlay();
+  harness.app.actions.cut(ISLAND);
+  harness.until((state) => state.slice.groups.length === 2);
+  harness.app.actions.hand({ kind: 'crash', host: 'worli' });
+  harness.app.actions.anotherSeed();
+  harness.until((state) => state.replaying === null && state.canUndo);
+  frames(harness, 60);
+  expect(harness.state().run.interventions.map(({ kind }) => kind)).toEqual(['cut']);
+  for (const kind of ['seed', 'cut']) {
+    harness.app.actions.undo();
+    frames(harness, 60);
+    expect(harness.state().notice).toMatchObject({ key: 'undone', parameters: { kind } });
+  }
+});
+
+test('starting again clears the last intervention’s notice', () => {
+  const harness = freePlay();
+  harness.app.actions.hand({ kind: 'crash', host: 'worli' });
+  harness.until((state) => state.notice?.key === 'handDone');
+  harness.app.actions.startAgain();
+  expect(harness.state().notice).toBeNull();
+});

@@ -1,0 +1,92 @@
+/** Which replicas and phones are marked stale for lacking an acknowledged payment. */
+import { expect, test } from 'vitest';
+import { createSimulation } from '../../src/engine/index.ts';
+import type { Mode } from '../../src/engine/index.ts';
+import { takePicture } from '../../src/worker/run/picture.ts';
+import { takeSlice } from '../../src/worker/run/slice.ts';
+import { ISLAND, pay, runOf } from '../engine/runs.ts';
+
+const SECOND = 1_000_000;
+
+/** The stale replicas at this time, and each phone's staleness in seconds. */
+function behind(
+  mode: Mode,
+  seconds: number,
+): [places: string[], phones: [string, number | null][]] {
+  const run = runOf({
+    mode,
+    interventions: [
+      { kind: 'cut', at: 1.5 * SECOND, fibres: ISLAND },
+      pay(3 * SECOND, 'asha', 400),
+      pay(4 * SECOND, 'ravi', 300),
+      { kind: 'heal', at: 8 * SECOND, fibres: ISLAND },
+    ],
+  });
+  const simulation = createSimulation(run);
+  simulation.runUntil(seconds * SECOND);
+  const { replicas } = takePicture(simulation);
+  const { phones } = takeSlice(simulation, run);
+  return [
+    simulation.scenario.hosts.map(({ id }) => id).filter((_, i) => replicas[i]?.stale),
+    phones.map(({ client, outOfDateBy }) => [
+      client,
+      outOfDateBy === null ? null : Math.round(outOfDateBy / SECOND),
+    ]),
+  ];
+}
+
+test('under AP, each side of a partition is stale for lack of the other side’s payment', () => {
+  expect(behind('ap', 3.9)).toEqual([
+    ['bkc', 'andheri', 'vashi'],
+    [
+      ['asha', null],
+      ['ravi', 1],
+    ],
+  ]);
+  const all = ['nariman-point', 'worli', 'bkc', 'andheri', 'vashi'];
+  expect(behind('ap', 7)).toEqual([
+    all,
+    [
+      ['asha', 3],
+      ['ravi', 3],
+    ],
+  ]);
+  // Last write wins discarded Asha's payment, so only her phone is stale.
+  expect(behind('ap', 20)).toEqual([
+    [],
+    [
+      ['asha', 16],
+      ['ravi', null],
+    ],
+  ]);
+});
+
+test('under CP, only the minority side is stale', () => {
+  expect(behind('cp', 7)).toEqual([
+    ['nariman-point', 'worli'],
+    [
+      ['asha', 3],
+      ['ravi', null],
+    ],
+  ]);
+});
+
+test('live replicas stay marked stale if only crashed replicas hold an acknowledged payment', () => {
+  const run = runOf({
+    mode: 'ap',
+    interventions: [
+      { kind: 'cut', at: 1.5 * SECOND, fibres: ISLAND },
+      pay(3 * SECOND, 'asha', 400),
+      { kind: 'crash', at: 3.5 * SECOND, host: 'nariman-point' },
+      { kind: 'crash', at: 3.5 * SECOND, host: 'worli' },
+    ],
+  });
+  const simulation = createSimulation(run);
+  const misses = (): number => takePicture(simulation).replicas.filter(({ stale }) => stale).length;
+  // Samples often enough to see the payment before it is acknowledged.
+  for (let at = 3 * SECOND; at < 4 * SECOND; at += SECOND / 100) {
+    simulation.runUntil(at);
+    misses();
+  }
+  expect(misses()).toBe(3);
+});
