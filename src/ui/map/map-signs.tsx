@@ -151,6 +151,30 @@ const SMALL_LAMP = 0.86;
 const lampsOf = ({ copies, lamp }: SignModel): readonly SignModel['lamp'][] =>
   copies?.map((replica) => replica.lamp) ?? [lamp];
 
+/** The host's colour tab and name, in the top band of a value label. */
+function SignName({ box, host, unit }: { box: SignBox; host: string; unit: number }) {
+  const { x, y } = box.rect;
+  return (
+    <>
+      <rect
+        className={`map-line-tab map-line-${host}`}
+        x={x + 0.42 * unit}
+        y={y + 0.38 * unit}
+        width={0.3 * unit}
+        height={box.bandHeight - 0.76 * unit}
+      />
+      <text
+        className="map-board-name"
+        x={x + unit}
+        y={y + box.bandHeight / 2 + box.nameSize * 0.355}
+        fontSize={box.nameSize}
+      >
+        {box.name}
+      </text>
+    </>
+  );
+}
+
 export function SignBoard({
   box,
   sign,
@@ -188,21 +212,7 @@ export function SignBoard({
         className="map-board"
         d={`M${x} ${band}V${y + r}a${r} ${r} 0 0 1 ${r} ${-r}H${right - r}a${r} ${r} 0 0 1 ${r} ${r}V${band}Z`}
       />
-      <rect
-        className={`map-line-tab map-line-${sign.host}`}
-        x={x + 0.42 * unit}
-        y={y + 0.38 * unit}
-        width={0.3 * unit}
-        height={box.bandHeight - 0.76 * unit}
-      />
-      <text
-        className="map-board-name"
-        x={x + unit}
-        y={y + box.bandHeight / 2 + box.nameSize * 0.355}
-        fontSize={box.nameSize}
-      >
-        {box.name}
-      </text>{' '}
+      <SignName box={box} host={sign.host} unit={unit} />{' '}
       <path
         className="map-flap"
         d={`M${x} ${band}H${right}${corner}H${x + r}a${r} ${r} 0 0 1 ${-r} ${-r}Z`}

@@ -13,7 +13,19 @@ import { Tick } from '../../panels/learn/tick.tsx';
 import { useEntry } from './step.ts';
 import type { StepProps } from './step.ts';
 
-export function ReplyExercise({ tongue: { words, says: all }, progress }: StepProps) {
+/** Names the properties that one execution violates. */
+function lostIn({ oneStory, refused }: ProofWorld, { words, says }: StepProps['tongue']): string {
+  const messages = says.desk;
+  const names = refused.map((id) => personName(words, id));
+  const lost = [
+    ...(oneStory ? [] : [messages.lostC]),
+    ...(names.length > 0 ? [messages.lostA({ names: list(names, words.and) })] : []),
+  ];
+  return lost.join(' ') || messages.sound;
+}
+
+export function ReplyExercise({ tongue, progress }: StepProps) {
+  const { words, says: all } = tongue;
   const { desk: messages } = all;
   const player = usePlayer();
   const entry = useEntry<HTMLDivElement>();
@@ -55,14 +67,6 @@ export function ReplyExercise({ tongue: { words, says: all }, progress }: StepPr
       ))}
     </fieldset>
   );
-  const lostIn = ({ oneStory, refused }: ProofWorld): string => {
-    const names = refused.map((id) => personName(words, id));
-    const lost = [
-      ...(oneStory ? [] : [messages.lostC]),
-      ...(names.length > 0 ? [messages.lostA({ names: list(names, words.and) })] : []),
-    ];
-    return lost.join(' ') || messages.sound;
-  };
   const worlds = judged[position]?.worlds;
   const isOver = judged.length > 0 && progress.tried.length === judged.length;
   return (
@@ -90,7 +94,7 @@ export function ReplyExercise({ tongue: { words, says: all }, progress }: StepPr
                 <b>
                   <Tick is={world ? (isSound(world) ? 'met' : 'wrong') : 'open'} /> {name}
                 </b>{' '}
-                {world && lostIn(world)}
+                {world && lostIn(world, tongue)}
                 {world && (
                   <small> {world === progress.world ? messages.onMap : messages.showIt}</small>
                 )}

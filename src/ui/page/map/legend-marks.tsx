@@ -145,6 +145,15 @@ const tag = (text: string, tone: Tone): ReactNode => (
   />
 );
 
+const sides = (ids: string): ReactNode => (
+  <>
+    <MapPatterns layout={SAMPLE_LAYOUT} ids={ids} />
+    {([1, 2, 3] as const).map((pattern) => (
+      <Swatch key={pattern} ids={ids} pattern={pattern} x={26 * pattern - 20} y={8} size={20} />
+    ))}
+  </>
+);
+
 function sample(mark: Mark, words: Messages, ids: string): ReactNode {
   if (isOnCable(mark)) return onCable(mark);
   switch (mark) {
@@ -227,21 +236,7 @@ function sample(mark: Mark, words: Messages, ids: string): ReactNode {
     case 'none':
       return <ClientMarks spots={[MIDDLE]} outcomes={[mark]} radius={6} />;
     case 'sides':
-      return (
-        <>
-          <MapPatterns layout={SAMPLE_LAYOUT} ids={ids} />
-          {([1, 2, 3] as const).map((pattern) => (
-            <Swatch
-              key={pattern}
-              ids={ids}
-              pattern={pattern}
-              x={26 * pattern - 20}
-              y={8}
-              size={20}
-            />
-          ))}
-        </>
-      );
+      return sides(ids);
   }
 }
 
