@@ -3,7 +3,7 @@
  * Content Security Policy.
  */
 import { createHash } from 'node:crypto';
-import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import type { Plugin } from 'vite';
 import { WORKER_POLICY } from './content-policy.ts';
@@ -28,6 +28,8 @@ export function offline(): Plugin {
       order: 'post',
       sequential: true,
       handler: () => {
+        // A failed build writes nothing, and an error here would hide its cause.
+        if (!existsSync(join(folder, WORKER))) return;
         const names = readdirSync(folder, { recursive: true, withFileTypes: true })
           .filter((entry) => entry.isFile())
           .map((entry) => join(entry.parentPath, entry.name).slice(folder.length + 1))

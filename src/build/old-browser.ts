@@ -47,7 +47,7 @@ export function oldBrowser(): Plugin {
     transformIndexHtml: {
       order: 'post',
       async handler(html) {
-        const { module } = await runnerImport<NoticeModule>('./src/words/old-browser.ts', {
+        const { module } = await runnerImport<NoticeModule>('./src/i18n/old-browser.ts', {
           configFile: false,
           logLevel: 'error',
         });
