@@ -3,7 +3,7 @@ import type { Locator, Page } from '@playwright/test';
 import { CONSISTENCY_MODELS, createSimulation } from '../../src/engine/index.ts';
 import type { ConsistencyModel, Run } from '../../src/engine/index.ts';
 import { writeHistories } from '../../src/history-io/write.ts';
-import { rows } from '../../src/ui/panels/consistency/rows.ts';
+import { PANEL_LABELS } from '../../src/i18n/panels/labels.ts';
 import type { Language } from '../../src/i18n/load.ts';
 import { PINNED_HISTORIES, PINNED_RUNS } from '../pinned/ladder.ts';
 import { waitForFreePlay, fragmentOf, openRun, runOf } from './run-by-link.ts';
@@ -34,7 +34,7 @@ async function openModels(page: Page, language: Language = 'en'): Promise<Locato
   const { says } = CHECKER_CATALOGUES[language];
   await page.getByRole('button', { name: CATALOGUES[language].verdict.seeWhy }).click();
   await page
-    .getByRole('button', { name: new RegExp(`^${rows.ladder.label[language].title}`) })
+    .getByRole('button', { name: new RegExp(`^${PANEL_LABELS.ladder[language].title}`) })
     .click();
   const panel = page.getByRole('dialog', { name: says.ladder.title });
   await expect(panel.locator('.ladder')).toBeVisible();

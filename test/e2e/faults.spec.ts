@@ -1,7 +1,7 @@
 /** Tests fault injection in the built app by mouse, touch and keyboard, with undo and shared links. */
 import type { Locator, Page } from '@playwright/test';
 import { createSimulation } from '../../src/engine/index.ts';
-import { rows } from '../../src/ui/panels/faults/rows.ts';
+import { PANEL_LABELS } from '../../src/i18n/panels/labels.ts';
 import { en as hands } from '../../src/i18n/faults/en.ts';
 import { en as words } from '../../src/i18n/en.ts';
 import { expectHash, openRun, runOf, readShareLink } from './run-by-link.ts';
@@ -35,7 +35,7 @@ async function expectToast(page: Page, sentence: string): Promise<void> {
 async function openFaultPanel(page: Page, part: keyof typeof hands.parts): Promise<Locator> {
   await page.getByRole('button', { name: words.bar.more, exact: true }).click();
   await dialog(page)
-    .getByRole('button', { name: new RegExp(`^${rows.break.label.en.title}`) })
+    .getByRole('button', { name: new RegExp(`^${PANEL_LABELS.break.en.title}`) })
     .click();
   await dialog(page).getByRole('button', { name: hands.parts[part], exact: true }).click();
   return dialog(page);

@@ -2,16 +2,11 @@
 import type { Locator, Page } from '@playwright/test';
 import { en as inside } from '../../src/i18n/inspector/en/index.ts';
 import { en as words } from '../../src/i18n/en.ts';
-import { rows as about } from '../../src/ui/panels/about/rows.ts';
-import { rows as feed } from '../../src/ui/panels/feed/rows.ts';
-import { rows as inspector } from '../../src/ui/panels/inspector/rows.ts';
-import { rows as model } from '../../src/ui/panels/model/rows.ts';
+import { PANEL_LABELS } from '../../src/i18n/panels/labels.ts';
 import { openRun, runOf, readShareLink } from './run-by-link.ts';
 import { axeViolations, injectAxe } from './steps/axe.ts';
 import { openMenu, rowOf } from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
-
-const ROWS = { ...feed, ...inspector, ...model };
 
 const SETTLED = 6_000_000;
 const CUT = 3_500_000;
@@ -25,7 +20,7 @@ type Kind = 'feed' | 'inspector' | 'model';
 
 async function openFromMore(page: Page, kind: Kind): Promise<void> {
   await openMenu({ page });
-  await rowOf({ page }, ROWS[kind].label.en.title).click();
+  await rowOf({ page }, PANEL_LABELS[kind].en.title).click();
   await expect(dialog(page).getByRole('heading', { level: 2 })).not.toHaveText(words.bar.more);
 }
 
@@ -114,13 +109,13 @@ test('the model card describes the current mode, opens from About, and Back retu
 }) => {
   await openRun(page, runOf('tunable'), SETTLED);
   await openMenu({ page });
-  await dialog(page).getByRole('button', { name: about.about.label.en.title }).click();
-  await dialog(page).getByRole('button', { name: model.model.label.en.title }).click();
+  await dialog(page).getByRole('button', { name: PANEL_LABELS.about.en.title }).click();
+  await dialog(page).getByRole('button', { name: PANEL_LABELS.model.en.title }).click();
   await expect(dialog(page)).toHaveAccessibleName(inside.modelCard.title);
   await expect(dialog(page)).toContainText(inside.modelCard.dynamo.executed.quorum.strict);
   await expect(dialog(page).getByRole('row', { name: /^Election/ })).toHaveCount(0);
   await dialog(page).getByRole('button', { name: words.buttons.back }).click();
-  await expect(dialog(page)).toHaveAccessibleName(about.about.label.en.title);
+  await expect(dialog(page)).toHaveAccessibleName(PANEL_LABELS.about.en.title);
 });
 
 const PANELS: readonly (readonly [Kind, 'cp' | 'ap'])[] = [

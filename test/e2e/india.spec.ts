@@ -2,7 +2,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { INDIA_CUTS, INDIA_HOSTS } from '../../src/engine/scenario/library/india.ts';
 import type { Run } from '../../src/engine/index.ts';
-import { rows } from '../../src/ui/panels/maps/rows.ts';
+import { PANEL_LABELS } from '../../src/i18n/panels/labels.ts';
 import { en as city } from '../../src/i18n/city/en.ts';
 import { en as hands } from '../../src/i18n/faults/en.ts';
 import { rupees } from '../../src/i18n/format.ts';
@@ -137,7 +137,7 @@ test('heavy traffic, chosen by keyboard, overloads slow replicas @prove', async 
   await page.keyboard.press('ArrowRight');
   await expect(on.traffic(visit, 'heavy')).toBeChecked();
   await on.openMenu({ page });
-  await page.getByRole('button', { name: new RegExp(rows.crowd.label.en.title) }).focus();
+  await page.getByRole('button', { name: new RegExp(PANEL_LABELS.crowd.en.title) }).focus();
   await page.keyboard.press('Enter');
   const panel = page.getByRole('dialog', { name: city.crowd.title });
   await panel.getByRole('radio', { name: '1 ms' }).check();

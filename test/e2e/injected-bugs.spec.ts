@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { en as words } from '../../src/i18n/en.ts';
 import { en as lab } from '../../src/i18n/laboratory/en.ts';
 import { en as says } from '../../src/i18n/bugs/en.ts';
-import { rows } from '../../src/ui/panels/bugs/rows.ts';
+import { PANEL_LABELS } from '../../src/i18n/panels/labels.ts';
 import { en as share } from '../../src/i18n/share/en.ts';
 import { waitForFreePlay, openRun, runOf, readShareLink } from './run-by-link.ts';
 import { axeViolations, injectAxe } from './steps/axe.ts';
@@ -29,7 +29,7 @@ test('an injected bug shows a banner, appears in links and images, breaks a rand
 }) => {
   await openRun(page, runOf('cp'), 4_000_000);
   await injectAxe(page);
-  await openFromMore(page, rows.mistakes.label.en.title);
+  await openFromMore(page, PANEL_LABELS.mistakes.en.title);
   await expect(frame(page)).toHaveCount(0);
   const { name } = says.list['read-without-read-index'];
   await page.getByRole('radio', { name: new RegExp(`^${name}`) }).check();
@@ -52,7 +52,7 @@ test('an injected bug shows a banner, appears in links and images, breaks a rand
   });
 
   await test.step('the bug search finds a failing run and plays it up to the violation', async () => {
-    await openFromMore(page, rows.mistakes.label.en.title);
+    await openFromMore(page, PANEL_LABELS.mistakes.en.title);
     await on.button({ page }, says.hunt.show).click();
     const broken = says.hunt.now({ what: says.promises.linearizable });
     await expect(page.locator('.toast')).toContainText(broken, { timeout: 90_000 });

@@ -4,7 +4,7 @@ import { en as live } from '../../src/i18n/dashboard/en.ts';
 import { en as words } from '../../src/i18n/en.ts';
 import { en as meters } from '../../src/i18n/meters/en.ts';
 import type { Intervention, Run } from '../../src/engine/index.ts';
-import { rows } from '../../src/ui/panels/consistency/rows.ts';
+import { PANEL_LABELS } from '../../src/i18n/panels/labels.ts';
 import { openRun, pay, runOf } from './run-by-link.ts';
 import { axeViolations, injectAxe } from './steps/axe.ts';
 import { consistency } from './steps/dashboard.ts';
@@ -122,7 +122,7 @@ test('a phone with a violated session guarantee shows a marker that leads to the
     .click();
   await expect(dialog(page).locator('tbody tr')).toHaveCount(2);
   await dialog(page).getByRole('button', { name: words.buttons.back }).click();
-  await expect(dialog(page)).toHaveAccessibleName(rows.ladder.label.en.title);
+  await expect(dialog(page)).toHaveAccessibleName(PANEL_LABELS.ladder.en.title);
 });
 
 for (const mode of ['ap', 'cp'] as const) {

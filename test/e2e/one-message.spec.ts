@@ -1,7 +1,7 @@
 /** Tests dropping, holding and duplicating a single message, and the placement of map menus. */
 import type { Locator, Page } from '@playwright/test';
 import { createSimulation } from '../../src/engine/index.ts';
-import { rows } from '../../src/ui/panels/faults/rows.ts';
+import { PANEL_LABELS } from '../../src/i18n/panels/labels.ts';
 import { en as hands } from '../../src/i18n/faults/en.ts';
 import { en as words } from '../../src/i18n/en.ts';
 import { expectHash, openRun, pay, runOf, readShareLink } from './run-by-link.ts';
@@ -89,7 +89,7 @@ test('messages can be dropped, duplicated and held by keyboard from the in-fligh
   };
   const dialog = page.getByRole('dialog');
   await enter(page.getByRole('banner').getByRole('button', { name: words.bar.more }));
-  await enter(dialog.getByRole('button', { name: new RegExp(`^${rows.break.label.en.title}`) }));
+  await enter(dialog.getByRole('button', { name: new RegExp(`^${PANEL_LABELS.break.en.title}`) }));
   await enter(dialog.getByRole('button', { name: hands.parts.message, exact: true }));
   const list = dialog.getByRole('group', { name: message.list });
   await expect(list.getByRole('radio').first()).toBeChecked();

@@ -1,7 +1,7 @@
 /** Tests the space-time diagram in the built app, with its worker. */
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
-import { rows } from '../../src/ui/panels/feed/rows.ts';
+import { PANEL_LABELS } from '../../src/i18n/panels/labels.ts';
 import { feed } from '../../src/i18n/inspector/en/feed.ts';
 import { en as says } from '../../src/i18n/space-time/en.ts';
 import { breachesOf } from '../history-io/trace-format.ts';
@@ -21,7 +21,7 @@ test('the diagram explains why a message was sent, seeks to it, and exports a va
 }) => {
   await openRun(page, runOf('ap'), 6_000_000);
   await openMenu({ page });
-  await rowOf({ page }, rows.feed.label.en.title).click();
+  await rowOf({ page }, PANEL_LABELS.feed.en.title).click();
   await page
     .getByRole('dialog', { name: feed.title })
     .getByRole('button', { name: feed.views['space-time'] })

@@ -1,4 +1,4 @@
-import { rows } from '../../src/ui/panels/faults/rows.ts';
+import { PANEL_LABELS } from '../../src/i18n/panels/labels.ts';
 import { en as hands } from '../../src/i18n/faults/en.ts';
 import * as on from './steps/page.ts';
 import { expect, test } from './steps/test.ts';
@@ -6,7 +6,7 @@ import { expect, test } from './steps/test.ts';
 test('a toast covers no text or button on the map @prove', async ({ page }) => {
   await on.skip(await on.visit(page));
   await on.openMenu({ page });
-  await on.rowOf({ page }, rows.break.label.en.title).click();
+  await on.rowOf({ page }, PANEL_LABELS.break.en.title).click();
   const panel = on.panel({ page });
   await panel.getByRole('button', { name: hands.parts.pair, exact: true }).click();
   for (const place of ['Nariman Point', 'Worli']) {

@@ -2,7 +2,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { loadTexts } from '../../src/ui/base/load-system.ts';
-import type { PanelMenuRows } from '../../src/ui/panels/panel-types.ts';
+import { PANEL_LABELS } from '../../src/i18n/panels/labels.ts';
 import { count, duration, factor, list, moment, rupees } from '../../src/i18n/format.ts';
 import { loadBugMessages } from '../../src/i18n/load-bugs.ts';
 import { loadPanels } from '../../src/i18n/load-panels.ts';
@@ -208,15 +208,6 @@ function sentences(node: unknown, path = ''): [path: string, kind: string, text:
   return [[path, typeof leaf, typeof leaf === 'string' ? leaf : leaf(PARAMETERS)]];
 }
 
-/** The labels that open each panel, from its folder's rows.ts. */
-const folders = import.meta.glob<{ readonly rows: PanelMenuRows }>(
-  '../../src/ui/panels/*/rows.ts',
-  {
-    eager: true,
-  },
-);
-const rows = Object.values(folders).flatMap((folder) => Object.entries(folder.rows));
-
 const all = await Promise.all(
   LANGUAGE_CHOICES.map(
     async ({ id }) =>
@@ -230,7 +221,9 @@ const all = await Promise.all(
           problems: await loadProblems(id),
           share: await loadShare(id),
           systems: await loadTexts(id),
-          rows: Object.fromEntries(rows.map(([panel, { label }]) => [panel, label[id]])),
+          rows: Object.fromEntries(
+            Object.entries(PANEL_LABELS).map(([panel, label]) => [panel, label[id]]),
+          ),
         }),
       ] as const,
   ),

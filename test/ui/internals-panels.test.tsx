@@ -2,7 +2,7 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it, vi } from 'vitest';
 import type { State } from '../../src/store/state/state.ts';
-import { rows } from '../../src/ui/panels/feed/rows.ts';
+import { PANEL_LABELS } from '../../src/i18n/panels/labels.ts';
 import { renderApp, openMenu } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
 
@@ -148,7 +148,7 @@ describe('the event log', () => {
     crisis(house);
     openMenu(house);
     fireEvent.click(
-      screen.getByRole('button', { name: new RegExp(rows.feed.label[language].title) }),
+      screen.getByRole('button', { name: new RegExp(PANEL_LABELS.feed[language].title) }),
     );
     const panel = await screen.findByRole('dialog', {}, SOON);
     house.settle();

@@ -1,7 +1,7 @@
 import { fireEvent, screen, within } from '@testing-library/react';
 import { expect, it, vi } from 'vitest';
 import { diagramStoreOf } from '../../src/store/jobs/diagram-store.ts';
-import { ROWS } from '../../src/ui/panels/panel-row.tsx';
+import { PANELS } from '../../src/store/state/panels.ts';
 import { en as lanes } from '../../src/i18n/compare/en.ts';
 import { openDiagramHarness } from '../worker/diagram-harness.ts';
 import { renderApp, openMenu } from './render-app.tsx';
@@ -22,7 +22,9 @@ it('the More menu lists every panel one level deep, without header links, starti
   const listed = Array.from(menu.querySelectorAll('[data-panel]'), (row) =>
     row.getAttribute('data-panel'),
   );
-  const placed = Object.entries(ROWS).filter(([, { place }]) => place && place !== 'destination');
+  const placed = Object.entries(PANELS).filter(
+    ([, one]) => 'place' in one && one.place !== 'destination',
+  );
   expect(new Set(listed)).toEqual(new Set(placed.map(([id]) => id)));
   expect(titles(menu)[0]).toBe('Break more');
   expect(titles(screen.getByRole('region', { name: 'This page' }))).toContain('Show it to a room');

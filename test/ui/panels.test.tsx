@@ -1,34 +1,23 @@
-/** The store's panel ids and the panel folders must match one to one. */
+/** The store's panel ids, their components and their labels must match. */
 import { act, screen } from '@testing-library/react';
 import { describe, expect, it } from 'vitest';
-import { PANELS } from '../../src/store/state/panels.ts';
+import { PANELS, descriptorOf } from '../../src/store/state/panels.ts';
 import { PANEL_KEYS } from '../../src/ui/base/commands.ts';
 import { loadPanelComponent } from '../../src/ui/panels/all.ts';
-import { ROWS } from '../../src/ui/panels/panel-row.tsx';
-import type { PanelSources } from '../../src/ui/panels/panel-types.ts';
+import { PANEL_LABELS } from '../../src/i18n/panels/labels.ts';
 import { renderApp } from './render-app.tsx';
 
-const folders = import.meta.glob<{ readonly panels: PanelSources }>(
-  '../../src/ui/panels/*/panels.ts',
-  {
-    eager: true,
-  },
-);
 const ids = Object.keys(PANELS) as (keyof typeof PANELS)[];
 
 describe('the panel registry', () => {
-  it('defines each panel id in exactly one folder', () => {
-    const found = Object.values(folders).flatMap(({ panels }) => Object.keys(panels));
-    expect(found.toSorted()).toEqual(ids.toSorted());
-  });
-
   it.each(ids)('resolves %s to a component', async (id) => {
     expect(await loadPanelComponent(id)).toBeTypeOf('function');
   });
 
   it('has a panel for every menu row and a menu row for every panel shortcut', () => {
-    expect(ids).toEqual(expect.arrayContaining(Object.keys(ROWS)));
-    for (const [, panel] of PANEL_KEYS) expect(ROWS[panel]).toBeDefined();
+    expect(ids).toEqual(expect.arrayContaining(Object.keys(PANEL_LABELS)));
+    for (const id of ids) if (descriptorOf(id).place) expect(PANEL_LABELS).toHaveProperty(id);
+    for (const [, panel] of PANEL_KEYS) expect(PANEL_LABELS).toHaveProperty(panel);
   });
 });
 

@@ -1,5 +1,9 @@
 /** Panel metadata that is available before the panel's code is loaded. */
-interface Known {
+export interface PanelDescriptor {
+  /** Its section in the More menu, if it is listed there; 'destination' is shown only without a header. */
+  readonly place?: 'destination' | 'page' | 'look' | 'change' | 'test';
+  /** Set if the button that opens it is hidden during the opening. */
+  readonly freePlayOnly?: true;
   /** Set if, in a comparison, the panel is about the run that opened it. */
   readonly ofOneRun?: true;
   /** Set if the panel covers only the side column, leaving the map and toolbar usable. */
@@ -10,28 +14,28 @@ interface Known {
   readonly key?: string;
 }
 
-/** All panels, in menu order. Each has a folder in `ui/panels/` with its component, menu row and messages. */
+/** All panels, in menu order. `ui/panels/all.ts` gives each its component. */
 export const PANELS = {
-  systems: {},
-  learn: {},
-  break: { modeless: true },
-  why: { ofOneRun: true },
-  feed: { ofOneRun: true, modeless: true },
-  'space-time': { ofOneRun: true, modeless: true, viewOf: 'feed' },
-  inspector: { ofOneRun: true, modeless: true },
-  measures: { ofOneRun: true, modeless: true },
-  ladder: { ofOneRun: true },
-  crowd: { modeless: true },
-  tunable: { ofOneRun: true },
-  mistakes: { ofOneRun: true, modeless: true },
-  editor: { key: 'o' },
-  open: {},
-  laboratory: {},
-  histories: {},
-  model: { ofOneRun: true },
-  keys: { key: '?' },
-  about: { ofOneRun: true },
-  time: { key: 't', modeless: true },
+  systems: { place: 'destination' },
+  learn: { place: 'destination' },
+  break: { place: 'change', freePlayOnly: true, modeless: true },
+  why: { place: 'look', ofOneRun: true },
+  feed: { place: 'look', freePlayOnly: true, ofOneRun: true, modeless: true },
+  'space-time': { freePlayOnly: true, ofOneRun: true, modeless: true, viewOf: 'feed' },
+  inspector: { place: 'look', freePlayOnly: true, ofOneRun: true, modeless: true },
+  measures: { place: 'look', freePlayOnly: true, ofOneRun: true, modeless: true },
+  ladder: { place: 'look', ofOneRun: true },
+  crowd: { place: 'change', freePlayOnly: true, modeless: true },
+  tunable: { place: 'change', ofOneRun: true },
+  mistakes: { place: 'change', freePlayOnly: true, ofOneRun: true, modeless: true },
+  editor: { place: 'change', key: 'o' },
+  open: { place: 'change' },
+  laboratory: { place: 'test' },
+  histories: { place: 'test' },
+  model: { place: 'test', ofOneRun: true },
+  keys: { place: 'page', key: '?' },
+  about: { place: 'page', ofOneRun: true },
+  time: { freePlayOnly: true, key: 't', modeless: true },
   more: {},
   share: {},
   speed: {},
@@ -43,26 +47,27 @@ export const PANELS = {
   interview: {},
   glossary: {},
   hall: {},
-  maker: {},
+  maker: { freePlayOnly: true },
   parts: {},
   cells: {},
   decisions: { ofOneRun: true, modeless: true },
   grid: {},
-  switch: {},
-  cap: { ofOneRun: true, modeless: true },
+  switch: { place: 'change', freePlayOnly: true },
+  cap: { place: 'look', ofOneRun: true, modeless: true },
   system: { ofOneRun: true, modeless: true },
   sliders: { ofOneRun: true, modeless: true },
   cases: { ofOneRun: true, modeless: true },
   bill: { ofOneRun: true, modeless: true, viewOf: 'cases' },
   payments: { ofOneRun: true, modeless: true },
-} as const satisfies Record<string, Known>;
+} as const satisfies Record<string, PanelDescriptor>;
 
 export type Panel = keyof typeof PANELS;
 
+export const descriptorOf = (panel: Panel): PanelDescriptor => PANELS[panel];
+
 /** The panel that hosts this one as a view, or the panel itself. */
 export function panelOf(panel: Panel): Panel {
-  const known: Known = PANELS[panel];
-  return (known.viewOf as Panel | undefined) ?? panel;
+  return (descriptorOf(panel).viewOf as Panel | undefined) ?? panel;
 }
 
 const is =

@@ -1,30 +1,32 @@
 /** The button that opens a panel, used in the More menu and in other panels. */
+import { panelLabel } from '../../i18n/panels/labels.ts';
+import type { App } from '../../store/state/app.ts';
+import { descriptorOf } from '../../store/state/panels.ts';
 import type { Panel } from '../../store/state/state.ts';
 import { useApp, useShell } from '../base/context.ts';
-import type { PanelMenuRow, PanelMenuRows } from './panel-types.ts';
 import { isRemembered, remember } from './recent-panels.ts';
 
-const folders = import.meta.glob<{ readonly rows: PanelMenuRows }>('./*/rows.ts', { eager: true });
-export const ROWS: PanelMenuRows = Object.assign(
-  {},
-  ...Object.values(folders).map(({ rows }) => rows),
-);
+/** Opens the inspector on the replica inspected last, else on the leader, else on the first host. */
+function openInspector({ store, actions }: App): void {
+  const { inspected, slice, scenario } = store.getState();
+  const host = inspected ?? slice.leader ?? scenario.hosts[0]?.id;
+  if (host !== undefined) actions.inspect(host);
+}
 
 export function PanelRow(props: {
   readonly panel: Panel;
-  readonly row: PanelMenuRow;
   /** Overrides the row's default action. */
   readonly open?: () => void;
 }) {
-  const { panel, row } = props;
+  const { panel } = props;
   const { app, language } = useShell();
   const opening = useApp((state) => state.beat !== null);
-  if (row.free === true && opening) return null;
-  const { title, means } = row.label[language];
+  if (descriptorOf(panel).freePlayOnly && opening) return null;
+  const { title, means } = panelLabel(panel, language);
   const open = () => {
-    if (isRemembered(row)) remember(app, panel);
+    if (isRemembered(panel)) remember(app, panel);
     if (props.open) props.open();
-    else if (row.open) row.open(app);
+    else if (panel === 'inspector') openInspector(app);
     else app.actions.openPanel(panel);
   };
   return (

@@ -2,7 +2,7 @@
 import { expect } from '@playwright/test';
 import type { Locator, Page } from '@playwright/test';
 import { MUMBAI_CUTS } from '../../../src/engine/scenario/library/mumbai.ts';
-import { rows } from '../../../src/ui/panels/faults/rows.ts';
+import { PANEL_LABELS } from '../../../src/i18n/panels/labels.ts';
 import { en as words } from '../../../src/i18n/en.ts';
 import { en as hands } from '../../../src/i18n/faults/en.ts';
 import { draw, finger, loopAround, mouse, rendered } from './strokes.ts';
@@ -85,7 +85,7 @@ export class UserDriver {
     if ((await this.panel.count()) === 0) {
       await this.press(this.page.getByRole('button', { name: words.bar.more, exact: true }));
       const more = this.panel.getByRole('button', {
-        name: new RegExp(`^${rows.break.label.en.title}`),
+        name: new RegExp(`^${PANEL_LABELS.break.en.title}`),
       });
       await this.press(more);
     }

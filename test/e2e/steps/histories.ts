@@ -3,7 +3,7 @@ import { expect } from '@playwright/test';
 import type { Locator, Page } from '@playwright/test';
 import { CONSISTENCY_MODELS } from '../../../src/engine/index.ts';
 import type { ConsistencyModel } from '../../../src/engine/index.ts';
-import { rows } from '../../../src/ui/panels/consistency/rows.ts';
+import { PANEL_LABELS } from '../../../src/i18n/panels/labels.ts';
 import { en as judgeEn } from '../../../src/i18n/consistency/en.ts';
 import type { JudgeMessages } from '../../../src/i18n/consistency/en.ts';
 import { hiLatn as judgeHiLatn } from '../../../src/i18n/consistency/hi-latn.ts';
@@ -25,7 +25,7 @@ export const CHECKER_CATALOGUES: Readonly<Record<Language, CheckerCatalogue>> = 
 export async function openHistories(page: Page, language: Language = 'en'): Promise<Locator> {
   await openMenu({ page }, language);
   const { says } = CHECKER_CATALOGUES[language];
-  await rowOf({ page }, rows.histories.label[language].title).click();
+  await rowOf({ page }, PANEL_LABELS.histories[language].title).click();
   const panel = page.getByRole('dialog', { name: says.title });
   await expect(panel).toBeVisible();
   return panel;

@@ -2,8 +2,7 @@
 import { useActions, useApp, useShell } from '../../base/context.ts';
 import { textOf } from '../../base/controls.ts';
 import { storyTime } from '../../base/story-clock.ts';
-import { rows as decisions } from '../../panels/decisions/rows.ts';
-import { rows as grid } from '../../panels/grid/rows.ts';
+import { PANEL_LABELS } from '../../../i18n/panels/labels.ts';
 
 /** Also those that are taken back, which the scenario on screen no longer has. */
 function useHasDecisions(): boolean {
@@ -37,8 +36,8 @@ export function StoryLinks() {
   return (
     <div className="story-links">
       {time && <time className="story-clock">{time}</time>}
-      {hasDecisions && button('decisions', decisions.decisions.label[language].title)}
-      {hasGrid && button('grid', grid.grid.label[language].title)}
+      {hasDecisions && button('decisions', PANEL_LABELS.decisions[language].title)}
+      {hasGrid && button('grid', PANEL_LABELS.grid[language].title)}
       {hasDecisions && system && <LatestDecision />}
     </div>
   );

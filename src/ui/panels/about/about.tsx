@@ -17,7 +17,7 @@ import { faultTextContext } from '../../text/fault-text-context.ts';
 import { useActions, useApp, useShell, useMessages } from '../../base/context.ts';
 import { usePanelChunk } from '../../base/lazy.ts';
 import { HashAt } from '../hash-at.tsx';
-import { rows } from '../model/rows.ts';
+import { PANEL_LABELS } from '../../../i18n/panels/labels.ts';
 import { usePanelWords } from '../panel-words.tsx';
 import { Panel } from '../../base/panel/panel.tsx';
 
@@ -80,7 +80,7 @@ export function AboutPanel() {
         {text.about.another}
       </button>
       <button type="button" className="button quiet" onClick={() => actions.openPanel('model')}>
-        {rows.model.label[language].title}
+        {PANEL_LABELS.model[language].title}
       </button>
       <p className="second">
         <a href="NOTICE.txt">{text.about.notice}</a>

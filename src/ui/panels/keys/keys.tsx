@@ -3,7 +3,7 @@ import type { Panel as PanelId } from '../../../store/state/state.ts';
 import { cutName } from '../../../i18n/names.ts';
 import { KEY_COMMANDS, PANEL_KEYS } from '../../base/commands.ts';
 import { useActions, useApp, useShell, useMessages } from '../../base/context.ts';
-import { ROWS } from '../panel-row.tsx';
+import { panelLabel } from '../../../i18n/panels/labels.ts';
 import { usePanelWords } from '../panel-words.tsx';
 import { Panel } from '../../base/panel/panel.tsx';
 
@@ -21,7 +21,7 @@ export function KeysPanel() {
     .join(', ');
   const own = names as Readonly<Record<string, string>>;
   const panelRow = (panel: PanelId, key: string) => {
-    const { title, key: does = title } = ROWS[panel]!.label[language];
+    const { title, key: does = title } = panelLabel(panel, language);
     return [key.toUpperCase(), does] as const;
   };
   const rows = KEY_COMMANDS.flatMap(({ says: what, shown }) => {

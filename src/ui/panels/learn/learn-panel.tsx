@@ -11,7 +11,7 @@ import { useActions, useShell } from '../../base/context.ts';
 import { useLazy } from '../../base/lazy.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { lessonTextOf, titleOf } from '../../text/lesson-text.ts';
-import { rows } from '../glossary/rows.ts';
+import { PANEL_LABELS } from '../../../i18n/panels/labels.ts';
 import { ActionRow } from '../more/menu-rows.tsx';
 import { useLessonTextContext, usePlayer } from './kit.ts';
 import type { LessonTextProps } from './kit.ts';
@@ -56,7 +56,7 @@ export function LearnPanel() {
         }
       />
       {panelLink('card', card)}
-      {panelLink('glossary', rows.glossary.label[context.language])}
+      {panelLink('glossary', PANEL_LABELS.glossary[context.language])}
       {panelLink('interview', interview)}
       <details className="panel-row learn-fold">
         <summary>

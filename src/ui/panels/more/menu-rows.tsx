@@ -1,21 +1,20 @@
 /** The rows of one menu section, in the order of the store's panel list. */
 import type { ReactNode } from 'react';
-import { PANELS } from '../../../store/state/panels.ts';
+import { PANELS, descriptorOf } from '../../../store/state/panels.ts';
+import type { PanelDescriptor } from '../../../store/state/panels.ts';
 import type { Panel } from '../../../store/state/state.ts';
-import { PanelRow, ROWS } from '../panel-row.tsx';
-import type { PanelMenuRow } from '../panel-types.ts';
+import { PanelRow } from '../panel-row.tsx';
 
 const PANEL_IDS = Object.keys(PANELS) as Panel[];
 
 export function MenuRows(props: {
-  readonly place: NonNullable<PanelMenuRow['place']>;
+  readonly place: NonNullable<PanelDescriptor['place']>;
   /** Panels to omit because they are already listed elsewhere. */
   readonly without?: readonly Panel[];
 }) {
   return PANEL_IDS.map((panel) => {
-    const row = ROWS[panel];
-    if (row?.place !== props.place || props.without?.includes(panel)) return null;
-    return <PanelRow key={panel} panel={panel} row={row} />;
+    if (descriptorOf(panel).place !== props.place || props.without?.includes(panel)) return null;
+    return <PanelRow key={panel} panel={panel} />;
   });
 }
 

@@ -3,10 +3,11 @@
  * first.
  */
 import type { ReactNode } from 'react';
+import { PANELS } from '../../../store/state/panels.ts';
 import type { Panel as PanelId } from '../../../store/state/state.ts';
 import { useActions, useApp, useScreen, useShell, useMessages } from '../../base/context.ts';
 import { Panel } from '../../base/panel/panel.tsx';
-import { PanelRow, ROWS } from '../panel-row.tsx';
+import { PanelRow } from '../panel-row.tsx';
 import { usePanelWords } from '../panel-words.tsx';
 import { enterPresenterView } from '../presenter/presenter.ts';
 import { isRemembered } from '../recent-panels.ts';
@@ -18,10 +19,9 @@ const GROUPS = ['change', 'look', 'test'] as const;
 
 /** Parses the stored recently-used list, dropping panels that no longer exist in this version. */
 const usedNow = (stored: string): readonly PanelId[] =>
-  (stored.split(' ') as PanelId[]).filter((panel) => {
-    const row = Object.hasOwn(ROWS, panel) && ROWS[panel];
-    return row && isRemembered(row);
-  });
+  (stored.split(' ') as PanelId[]).filter(
+    (panel) => Object.hasOwn(PANELS, panel) && isRemembered(panel),
+  );
 
 export function MorePanel() {
   const words = useMessages();
@@ -46,7 +46,7 @@ export function MorePanel() {
       {used.length > 0 && (
         <Group id="used" title={menu.used}>
           {used.map((panel) => (
-            <PanelRow key={panel} panel={panel} row={ROWS[panel]!} />
+            <PanelRow key={panel} panel={panel} />
           ))}
         </Group>
       )}

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { useActions, useShell } from '../../base/context.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { usePanelWords } from '../panel-words.tsx';
-import { rows } from './rows.ts';
+import { PANEL_LABELS } from '../../../i18n/panels/labels.ts';
 
 export function OpenPanel() {
   const { system: text } = usePanelWords();
@@ -20,7 +20,7 @@ export function OpenPanel() {
     void actions.openTextFile(file);
   };
   return (
-    <Panel title={rows.open.label[language].title}>
+    <Panel title={PANEL_LABELS.open[language].title}>
       <label className="field">
         {text.link}
         <input

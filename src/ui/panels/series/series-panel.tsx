@@ -16,7 +16,6 @@ import { OtherModeSwitch } from '../../base/other-mode-switch.tsx';
 import { Panel } from '../../base/panel/panel.tsx';
 import { SECOND, requestsIn } from '../../text/chart-series.ts';
 import { sideName } from '../../text/sides.ts';
-import { rows as measures } from '../meters/rows.ts';
 import { PanelRow } from '../panel-row.tsx';
 import '../../base/panel/inside.css';
 import './series.css';
@@ -50,7 +49,7 @@ export function SeriesPanel() {
         <p className="second">{text.table.means}</p>
         <OtherModeSwitch label={text.compare} />
         <Seconds says={text} />
-        <PanelRow panel="measures" row={measures.measures} />
+        <PanelRow panel="measures" />
       </Panel>
     )
   );

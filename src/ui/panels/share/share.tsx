@@ -4,7 +4,6 @@ import { useShallow } from 'zustand/shallow';
 import { loadShare } from '../../../i18n/load-share.ts';
 import type { ShareMessages } from '../../../i18n/load-share.ts';
 import { ExportOptions } from '../export/export-options.tsx';
-import { rows } from '../learn/rows.ts';
 import { PanelRow } from '../panel-row.tsx';
 import { useActions, useApp } from '../../base/context.ts';
 import { usePanelChunk } from '../../base/lazy.ts';
@@ -65,7 +64,7 @@ function Share({ says: text }: { readonly says: ShareMessages }) {
           <ShareEmbed says={text} fragment={fragment} title={title} />
         </>
       )}
-      <PanelRow panel="maker" row={rows.maker} />
+      <PanelRow panel="maker" />
       <ExportOptions says={text} open={tooLarge} />
       <ReproduceSection says={text} fragment={fragment} />
     </Panel>

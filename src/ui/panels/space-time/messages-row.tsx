@@ -3,7 +3,6 @@ import type { FoundViolation } from '../../../engine/index.ts';
 import { focusDiagramOn } from '../../../store/jobs/diagram-store.ts';
 import { useShell } from '../../base/context.ts';
 import { PanelRow } from '../panel-row.tsx';
-import { rows } from './rows.ts';
 
 export function MessagesRow({ about }: { readonly about?: FoundViolation }) {
   const { app } = useShell();
@@ -11,5 +10,5 @@ export function MessagesRow({ about }: { readonly about?: FoundViolation }) {
     focusDiagramOn(app, about ?? null);
     app.actions.openPanel('space-time');
   };
-  return <PanelRow panel="space-time" row={rows['space-time']} open={open} />;
+  return <PanelRow panel="space-time" open={open} />;
 }

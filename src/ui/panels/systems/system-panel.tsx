@@ -7,7 +7,7 @@ import { usePanelChunk } from '../../base/lazy.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { useSystemText } from '../../base/system.ts';
 import { linkTerms } from '../../base/terms.tsx';
-import { rows as grid } from '../grid/rows.ts';
+import { PANEL_LABELS } from '../../../i18n/panels/labels.ts';
 import { enterPresenterView } from '../presenter/presenter.ts';
 import { show } from './show.ts';
 import { titleOf, useEnding } from './use-said.ts';
@@ -39,7 +39,7 @@ export function SystemPanel() {
         </button>
         {system?.record.grid && (
           <button type="button" className="link" onClick={() => openPanel('grid')}>
-            {grid.grid.label[shell.language].title}
+            {PANEL_LABELS.grid[shell.language].title}
           </button>
         )}
         {!isRoom && (

@@ -24,7 +24,6 @@ import type { RunProof } from '../../proof/run-proof.ts';
 import { showMoment } from '../../proof/show-moment.ts';
 import { operationsWithReplies, evidenceContext, clientName } from '../../text/evidence.ts';
 import type { EvidenceContext } from '../../text/evidence.ts';
-import { rows } from '../consistency/rows.ts';
 import { PanelRow } from '../panel-row.tsx';
 import { OperationTable } from '../operations/operations.tsx';
 import type { OperationProofRole } from '../operations/operations.tsx';
@@ -90,7 +89,7 @@ function Why({ says: strings }: { readonly says: ProofMessages }) {
     return (
       <Panel title={words.verdict.seeWhy}>
         <GoodRun says={strings} />
-        <PanelRow panel="ladder" row={rows.ladder} />
+        <PanelRow panel="ladder" />
         <MessagesRow />
         <Answers />
       </Panel>
@@ -103,7 +102,7 @@ function Why({ says: strings }: { readonly says: ProofMessages }) {
   return (
     <Panel title={words.verdict.seeWhy}>
       <Proof told={data} violation={shown} lead={lead} />
-      <PanelRow panel="ladder" row={rows.ladder} />
+      <PanelRow panel="ladder" />
       <MessagesRow about={shown} />
       <LostWrites told={data} />
       {violations.length > 1 && <ViolationList told={data} shown={shown} choose={choose} />}

@@ -1,0 +1,253 @@
+/** The labels of the buttons that open panels, by panel id. They are small, so all languages load together. */
+import type { Language } from '../load.ts';
+
+export interface PanelLabel {
+  readonly title: string;
+  /** A short description of the panel. */
+  readonly means?: string;
+  /** The description in the keyboard shortcut list. Defaults to `title`. */
+  readonly key?: string;
+}
+
+export const PANEL_LABELS = {
+  about: {
+    en: { title: 'About this run' },
+    'hi-Latn': { title: 'Is run ke baare mein' },
+    hi: { title: 'इस रन के बारे में' },
+  },
+  mistakes: {
+    en: {
+      title: 'Injected bugs',
+      means: 'Run the protocol with a bug that real teams have shipped',
+    },
+    'hi-Latn': {
+      title: 'Injected bugs',
+      means: 'Protocol ko aise bug ke saath chalaiye jo asli systems mein mila hai',
+    },
+    hi: {
+      title: 'Injected bugs',
+      means: 'प्रोटोकॉल को ऐसे बग के साथ चलाइए जो असली सिस्टम में मिला है',
+    },
+  },
+  cap: {
+    en: { title: 'What C, A and P mean', means: 'Each with what this run shows of it' },
+    'hi-Latn': { title: 'C, A aur P ka matlab', means: 'Har ek, is run ki misaal ke saath' },
+    hi: { title: 'C, A और P का मतलब', means: 'हर एक, इस रन की मिसाल के साथ' },
+  },
+  histories: {
+    en: {
+      title: 'Check a history',
+      means: 'A file of what a system’s clients were told, or this run as one',
+    },
+    'hi-Latn': {
+      title: 'History jaanchiye',
+      means: 'Kisi system ke jawabon ki file, ya yahi run',
+    },
+    hi: {
+      title: 'हिस्ट्री जाँचिए',
+      means: 'किसी सिस्टम के जवाबों की फ़ाइल, या यही रन',
+    },
+  },
+  ladder: {
+    en: {
+      title: 'Consistency models',
+      means: 'Which hold in this run, from linearizable to eventual',
+    },
+    'hi-Latn': {
+      title: 'Consistency models',
+      means: 'Is run mein kaun-se nibhe, linearizable se eventual tak',
+    },
+    hi: { title: 'Consistency models', means: 'इस रन में कौन-से निभे, linearizable से eventual तक' },
+  },
+  decisions: { en: { title: 'Decisions' }, 'hi-Latn': { title: 'Faisle' }, hi: { title: 'फ़ैसले' } },
+  editor: {
+    en: {
+      title: 'Own system',
+      key: 'your own system',
+      means: 'Your places, cables, machines, phones and faults',
+    },
+    'hi-Latn': {
+      title: 'Apna system',
+      key: 'apna system',
+      means: 'Aapki jagahein, cables, machines, phones aur gadbadiyan',
+    },
+    hi: { title: 'अपना सिस्टम', key: 'अपना सिस्टम', means: 'आपकी जगहें, केबल, मशीनें, फ़ोन और गड़बड़ियाँ' },
+  },
+  break: {
+    en: { title: 'Break more', means: 'Crash, pause, block one way, slow down, a storm' },
+    'hi-Latn': { title: 'Aur todiye', means: 'Crash, pause, ek taraf block, dheema, toofan' },
+    hi: { title: 'और तोड़िए', means: 'क्रैश, पॉज़, एक तरफ़ ब्लॉक, धीमा, तूफ़ान' },
+  },
+  feed: {
+    en: {
+      title: 'Event log',
+      means: 'Every vote, write, answer and fault; also as a space-time diagram',
+    },
+    'hi-Latn': {
+      title: 'Event log',
+      means: 'Har vote, write, jawab aur fault; space-time diagram mein bhi',
+    },
+    hi: {
+      title: 'Event log',
+      means: 'हर वोट, write, जवाब और गड़बड़ी; space-time diagram में भी',
+    },
+  },
+  glossary: {
+    en: { title: 'Glossary', means: 'What each term means, and a run that shows it' },
+    'hi-Latn': { title: 'Glossary', means: 'Technical shabdon ka matlab, run ke saath' },
+    hi: { title: 'शब्दावली', means: 'तकनीकी शब्दों का मतलब, रन के साथ' },
+  },
+  grid: {
+    en: { title: 'Compare all' },
+    'hi-Latn': { title: 'Sabki tulna' },
+    hi: { title: 'सबकी तुलना' },
+  },
+  inspector: {
+    en: {
+      title: 'Replica inspector',
+      means: 'A replica’s log, versions and hints, as they are now',
+    },
+    'hi-Latn': {
+      title: 'Replica inspector',
+      means: 'Kisi replica ka Raft log, versions aur hints, jaise abhi hain',
+    },
+    hi: { title: 'Replica inspector', means: 'किसी replica का log, वर्ज़न और hints, जैसे अभी हैं' },
+  },
+  keys: {
+    en: { title: 'Keys', key: 'these keys' },
+    'hi-Latn': { title: 'Keys', key: 'yahi keys' },
+    hi: { title: 'कीबोर्ड', key: 'यही लिस्ट' },
+  },
+  laboratory: {
+    en: { title: 'Laboratory', means: 'Published numbers, measured again here while you watch' },
+    'hi-Latn': {
+      title: 'Laboratory',
+      means: 'Research papers ke numbers, yahin aapke saamne phir se naape gaye',
+    },
+    hi: { title: 'लैब', means: 'रिसर्च पेपर के नंबर, यहीं आपके सामने फिर से नापे गए' },
+  },
+  learn: {
+    en: { title: 'Learn', means: 'Short lessons: see it, bet on it, do it yourself' },
+    'hi-Latn': {
+      title: 'Seekhiye',
+      means: 'Chhote lessons: dekhiye, andaaza lagaiye, khud kijiye',
+    },
+    hi: { title: 'सीखिए', means: 'छोटे पाठ: देखिए, अंदाज़ा लगाइए, ख़ुद कीजिए' },
+  },
+  maker: {
+    en: { title: 'Ask something with it', means: 'A bet or a task on this run, as a link' },
+    'hi-Latn': {
+      title: 'Iske saath sawaal poochiye',
+      means: 'Is run par sawaal ya task, link ke roop mein',
+    },
+    hi: { title: 'इसके साथ सवाल पूछिए', means: 'इस रन पर सवाल या काम, लिंक के रूप में' },
+  },
+  crowd: {
+    en: {
+      title: 'Service time and overload',
+      means: 'Slow replicas, queues and refused requests',
+    },
+    'hi-Latn': {
+      title: 'Service time aur overload',
+      means: 'Dheeme replicas, queues aur mana hui requests',
+    },
+    hi: { title: 'Service time और overload', means: 'धीमे replica, queue और मना हुई रिक्वेस्ट' },
+  },
+  measures: {
+    en: {
+      title: 'Metrics',
+      means: 'Latency, stale reads, lost writes, messages',
+    },
+    'hi-Latn': {
+      title: 'Metrics',
+      means: 'Latency, stale reads, lost writes aur messages',
+    },
+    hi: { title: 'Metrics', means: 'Latency, stale reads, lost writes और मैसेज' },
+  },
+  model: {
+    en: {
+      title: 'Model and limits',
+      means: 'Protocol, sources, timeouts, and what is left out',
+    },
+    'hi-Latn': {
+      title: 'Model aur uski limits',
+      means: 'Protocol, source, timeouts, aur kya chhoda gaya',
+    },
+    hi: { title: 'मॉडल और उसकी सीमाएँ', means: 'प्रोटोकॉल, स्रोत, टाइम-आउट, और क्या छोड़ा गया' },
+  },
+  open: {
+    en: {
+      title: 'Open a link or a file',
+      means: 'A run that somebody shared, a scenario or a system',
+    },
+    'hi-Latn': {
+      title: 'Link ya file kholiye',
+      means: 'Kisi ka share kiya run, scenario ya system',
+    },
+    hi: { title: 'लिंक या फ़ाइल खोलिए', means: 'किसी का शेयर किया रन, सिनेरियो या सिस्टम' },
+  },
+  'space-time': {
+    en: {
+      title: 'Space-time diagram',
+      means: 'Every message as a line between replicas, with its cause',
+    },
+    'hi-Latn': {
+      title: 'Space-time diagram',
+      means: 'Replicas ke beech har message ki ek line, uski wajah ke saath',
+    },
+    hi: { title: 'Space-time diagram', means: 'Replica के बीच हर मैसेज की एक लाइन, उसकी वजह के साथ' },
+  },
+  switch: {
+    en: { title: 'Switch mode mid-run', means: 'From this moment on, without a replay' },
+    'hi-Latn': { title: 'Beech run mein mode badaliye', means: 'Isi pal se, bina replay ke' },
+    hi: { title: 'चलते रन में mode बदलिए', means: 'इसी पल से, दोबारा चलाए बिना' },
+  },
+  systems: {
+    en: { title: 'Systems', means: 'Payments, station boards and likes, each in its own mode' },
+    'hi-Latn': {
+      title: 'Systems',
+      means: 'Payments, station boards aur likes, har ek ka apna mode',
+    },
+    hi: { title: 'सिस्टम', means: 'पेमेंट, स्टेशन के बोर्ड और लाइक, हर एक का अपना mode' },
+  },
+  time: {
+    en: {
+      title: 'Timeline',
+      key: 'the timeline',
+      means: 'Go back and forth, step from event to event, and open the branches you left',
+    },
+    'hi-Latn': {
+      title: 'Timeline',
+      key: 'timeline',
+      means: 'Aage-peeche jaiye, ek event se doosre par, aur chhodi hui branches phir kholiye',
+    },
+    hi: {
+      title: 'टाइमलाइन',
+      key: 'टाइमलाइन',
+      means: 'आगे-पीछे जाइए, एक इवेंट से दूसरे पर, और छोड़ी हुई branch फिर खोलिए',
+    },
+  },
+  tunable: {
+    en: {
+      title: 'Quorum settings',
+      means: 'N, R and W; read repair, hinted handoff, timeouts',
+    },
+    'hi-Latn': {
+      title: 'Quorum settings',
+      means: 'N, R aur W; read repair, hinted handoff, timeouts',
+    },
+    hi: {
+      title: 'Quorum settings',
+      means: 'N, R और W; read repair, hinted handoff, timeout',
+    },
+  },
+  why: {
+    en: { title: 'See why', means: 'The evidence behind the verdict' },
+    'hi-Latn': { title: 'Kyun?', means: 'Faisle ke peeche ke saboot' },
+    hi: { title: 'क्यों?', means: 'फ़ैसले के पीछे के सबूत' },
+  },
+} satisfies Record<string, Record<Language, PanelLabel>>;
+
+export function panelLabel(panel: string, language: Language): PanelLabel {
+  return PANEL_LABELS[panel as keyof typeof PANEL_LABELS][language];
+}
