@@ -1,6 +1,6 @@
 /**
  * The engine's public interface: a simulation of one Run, used by the worker, the CLI and the tests.
- * `createSimulation` is in compose.ts.
+ * `createSimulation` is in create.ts.
  */
 import type { SessionStatus } from '../checker/verdict.ts';
 import type { LogEvent } from '../event-log/happenings.ts';
