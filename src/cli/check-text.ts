@@ -4,9 +4,9 @@ import type { ExplainedRecordOperation, Explanation } from '../history-io/explai
 import { findingOf, TRANSACTION_LEVELS } from '../history-io/check.ts';
 import type { JudgedRecord } from '../history-io/check.ts';
 import { count } from '../i18n/format.ts';
-import type { JudgeMessages } from '../i18n/load-judge.ts';
+import type { JudgeMessages } from '../i18n/consistency/en.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
-import type { RecordMessages } from '../i18n/load-records.ts';
+import type { RecordMessages } from '../i18n/history-io/en.ts';
 import { explanationSentences } from '../i18n/history-io/explanation-text.ts';
 import { isolationSentences, levelsText, verdictText } from '../i18n/history-io/judged-text.ts';
 import {

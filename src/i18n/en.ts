@@ -1,6 +1,6 @@
 /**
- * The English catalogue, which defines the type of all the others. A message is a string or a function of its
- * parameters.
+ * The page's main catalogue in English, which defines the type of its translations. A message is a string or a
+ * function of its parameters. `catalogues.ts` lists the catalogues that load on demand.
  */
 import { en as places } from './page/places/en.ts';
 import { en as navigation } from './page/navigation/en.ts';

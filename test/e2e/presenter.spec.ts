@@ -1,7 +1,7 @@
 /** Tests presenter view: the page waits for the presenter, and a clicker (PageUp/PageDown) drives it. */
 import type { Locator, Page } from '@playwright/test';
 import { stopsOf } from '../../src/store/lesson/talks.ts';
-import { loadLearn } from '../../src/i18n/load-learn.ts';
+import { loadLearn } from '../../src/i18n/catalogues.ts';
 import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
 import type { Language } from '../../src/i18n/load.ts';
 import { fragmentOf, runOf } from './run-by-link.ts';

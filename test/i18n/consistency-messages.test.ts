@@ -1,7 +1,7 @@
 /** Messages of the consistency panels, in every language. */
 import { describe, expect, it } from 'vitest';
-import { loadJudge } from '../../src/i18n/load-judge.ts';
-import type { JudgeMessages } from '../../src/i18n/load-judge.ts';
+import { loadJudge } from '../../src/i18n/catalogues.ts';
+import type { JudgeMessages } from '../../src/i18n/consistency/en.ts';
 import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
 import { isOnlyTerms } from '../property/field-terms.ts';
 

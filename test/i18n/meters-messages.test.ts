@@ -1,6 +1,6 @@
 /** Messages of the metric detail drawers, in every language. */
 import { describe, expect, it } from 'vitest';
-import { loadMeters } from '../../src/i18n/load-meters.ts';
+import { loadMeters } from '../../src/i18n/catalogues.ts';
 import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
 import { isOnlyTerms } from '../property/field-terms.ts';
 

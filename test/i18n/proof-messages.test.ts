@@ -1,7 +1,7 @@
 /** Messages of the "See why" explanation, in every language. */
 import { describe, expect, it } from 'vitest';
-import { loadProof } from '../../src/i18n/load-proof.ts';
-import type { OperationLabel } from '../../src/i18n/load-proof.ts';
+import { loadProof } from '../../src/i18n/catalogues.ts';
+import type { OperationLabel } from '../../src/i18n/proof/en.ts';
 import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
 import { isOnlyTerms } from '../property/field-terms.ts';
 

@@ -1,6 +1,6 @@
 /** Messages of the timeline panel, in every language. */
 import { describe, expect, it } from 'vitest';
-import { loadTime } from '../../src/i18n/load-time.ts';
+import { loadTime } from '../../src/i18n/catalogues.ts';
 import { LANGUAGE_CHOICES } from '../../src/i18n/load.ts';
 import { isOnlyTerms } from '../property/field-terms.ts';
 

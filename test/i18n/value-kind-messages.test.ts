@@ -3,15 +3,17 @@ import { describe, expect, test } from 'vitest';
 import { valueNouns } from '../../src/i18n/datatypes/en.ts';
 import { wordsAbout } from '../../src/i18n/datatypes/page/index.ts';
 import type { ValueKind } from '../../src/i18n/datatypes/record.ts';
-import { loadInside } from '../../src/i18n/load-inside.ts';
-import { loadCompareMessages } from '../../src/i18n/load-compare.ts';
-import { loadMeters } from '../../src/i18n/load-meters.ts';
-import { loadPanels } from '../../src/i18n/load-panels.ts';
-import { loadProof } from '../../src/i18n/load-proof.ts';
-import { loadPresenterMessages } from '../../src/i18n/load-presenter.ts';
-import { loadShare } from '../../src/i18n/load-share.ts';
-import { loadSpaceTime } from '../../src/i18n/load-space-time.ts';
-import { loadTime } from '../../src/i18n/load-time.ts';
+import {
+  loadInside,
+  loadCompareMessages,
+  loadMeters,
+  loadPanels,
+  loadProof,
+  loadPresenterMessages,
+  loadShare,
+  loadSpaceTime,
+  loadTime,
+} from '../../src/i18n/catalogues.ts';
 import { LANGUAGE_CHOICES, loadWords } from '../../src/i18n/load.ts';
 import type { Language } from '../../src/i18n/load.ts';
 

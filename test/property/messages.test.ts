@@ -4,11 +4,13 @@ import { describe, expect, it } from 'vitest';
 import { loadTexts } from '../../src/ui/base/load-system.ts';
 import { PANEL_LABELS } from '../../src/i18n/panels/labels.ts';
 import { count, duration, factor, list, moment, rupees } from '../../src/i18n/format.ts';
-import { loadBugMessages } from '../../src/i18n/load-bugs.ts';
-import { loadPanels } from '../../src/i18n/load-panels.ts';
-import { loadProblems } from '../../src/i18n/load-problems.ts';
-import { loadShare } from '../../src/i18n/load-share.ts';
-import { loadTunable } from '../../src/i18n/load-tunable.ts';
+import {
+  loadBugMessages,
+  loadPanels,
+  loadProblems,
+  loadShare,
+  loadTunable,
+} from '../../src/i18n/catalogues.ts';
 import { LANGUAGE_CHOICES, loadWords } from '../../src/i18n/load.ts';
 import type { Language } from '../../src/i18n/load.ts';
 import { groupName, personName, placeName } from '../../src/i18n/names.ts';

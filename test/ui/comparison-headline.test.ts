@@ -3,7 +3,7 @@ import type { Intervention, Mode, Run } from '../../src/engine/index.ts';
 import { initialSummary } from '../../src/store/run/initial.ts';
 import { availabilityBars } from '../../src/ui/page/compare/comparison.ts';
 import { headlineOf } from '../../src/ui/page/compare/headline.ts';
-import { loadCompareMessages } from '../../src/i18n/load-compare.ts';
+import { loadCompareMessages } from '../../src/i18n/catalogues.ts';
 import { loadWords } from '../../src/i18n/load.ts';
 import { metricsOf } from '../../src/worker/run/metrics.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';

@@ -9,7 +9,7 @@ import { lessonDraftOf } from '../../src/store/lesson/maker.ts';
 import { builtInLesson, stopsOf } from '../../src/store/lesson/talks.ts';
 import { BUILT_IN_NAMES } from '../../src/store/run/systems.ts';
 import { INTERVIEW_DEMOS } from '../../src/ui/panels/learn/interview-panel.tsx';
-import { loadLearn } from '../../src/i18n/load-learn.ts';
+import { loadLearn } from '../../src/i18n/catalogues.ts';
 
 import { EXAMPLE, lessonOf } from '../lesson/example.ts';
 import solutions from '../lesson/solutions.json' with { type: 'json' };

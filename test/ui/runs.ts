@@ -7,7 +7,7 @@ import { en } from '../../src/i18n/en.ts';
 import type { Messages } from '../../src/i18n/en.ts';
 import { hiLatn } from '../../src/i18n/hi-latn.ts';
 import { hi } from '../../src/i18n/hi.ts';
-import type { ProofMessages } from '../../src/i18n/load-proof.ts';
+import type { ProofMessages } from '../../src/i18n/proof/en.ts';
 import { en as proofEn } from '../../src/i18n/proof/en.ts';
 import { hiLatn as proofHiLatn } from '../../src/i18n/proof/hi-latn.ts';
 import { hi as proofHi } from '../../src/i18n/proof/hi.ts';

@@ -7,8 +7,7 @@ import type { DiagramMessageDetails } from '../../src/store/jobs/diagram-store.t
 import { placesOf } from '../../src/ui/text/places.ts';
 import { contentsText, fateText } from '../../src/ui/panels/space-time/message-text.ts';
 import type { DiagramTextContext } from '../../src/ui/panels/space-time/text-context.ts';
-import { loadInside } from '../../src/i18n/load-inside.ts';
-import { loadSpaceTime } from '../../src/i18n/load-space-time.ts';
+import { loadInside, loadSpaceTime } from '../../src/i18n/catalogues.ts';
 import { LANGUAGE_CHOICES, loadWords } from '../../src/i18n/load.ts';
 import { logViewAt } from '../../src/worker/space-time/known.ts';
 import { diagramMessageDetails } from '../../src/worker/space-time/message-details.ts';

@@ -7,7 +7,7 @@ import {
   quorumOverlapText,
   allowsSplitBrain,
 } from '../../src/ui/panels/tunable/tunable-text.ts';
-import { loadTunable } from '../../src/i18n/load-tunable.ts';
+import { loadTunable } from '../../src/i18n/catalogues.ts';
 import { loadWords } from '../../src/i18n/load.ts';
 import type { Language } from '../../src/i18n/load.ts';
 import { QUORUM_TOPOLOGIES, withQuorums } from '../engine/quorum-prediction-runs.ts';

@@ -3,4 +3,5 @@ import { en as card } from '../card/en.ts';
 import { figures, en as lessons } from '../lessons/en.ts';
 import { en as around } from './en.ts';
 
-export const all = { ...around, ...card, lessons, figures };
+export const en = { ...around, ...card, lessons, figures };
+export type LearnMessages = typeof en;

@@ -3,4 +3,4 @@ import { hiLatn as card } from '../card/hi-latn.ts';
 import { figures, hiLatn as lessons } from '../lessons/hi-latn.ts';
 import { hiLatn as around } from './hi-latn.ts';
 
-export const all = { ...around, ...card, lessons, figures };
+export const hiLatn = { ...around, ...card, lessons, figures };

@@ -3,4 +3,4 @@ import { hi as card } from '../card/hi.ts';
 import { figures, hi as lessons } from '../lessons/hi.ts';
 import { hi as around } from './hi.ts';
 
-export const all = { ...around, ...card, lessons, figures };
+export const hi = { ...around, ...card, lessons, figures };

@@ -7,7 +7,7 @@ import { oneWayCutBlock } from '../../store/run/groups.ts';
 import { MODES, currentMode } from '../../store/run/main-service.ts';
 import { MIDDLE, WHOLE, isWholeMap, panned, zoomedView } from '../../render/view.ts';
 import type { MapViewTransform } from '../../render/view.ts';
-import type { PanelMessages } from '../../i18n/load-panels.ts';
+import type { PanelMessages } from '../../i18n/panels/en.ts';
 import { press } from './offered.ts';
 import { shownPhones } from './screen.ts';
 import type { Screen } from './screen.ts';

@@ -2,7 +2,7 @@
 import type { Run } from '../../engine/index.ts';
 import { BUILT_IN_SYSTEMS, loadText, systemOf, textIn } from '../../engine/internal.ts';
 import type { SystemText } from '../../engine/internal.ts';
-import { loadGallery } from '../../i18n/load-gallery.ts';
+import { loadGallery } from '../../i18n/catalogues.ts';
 import type { ShellContext } from './context.ts';
 
 export async function loadSystem(

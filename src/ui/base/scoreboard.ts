@@ -3,7 +3,7 @@ import type { Readings, ScoreboardRow } from '../../engine/internal.ts';
 import { viewIn } from '../../store/run/choices.ts';
 import { focusOf } from '../../store/run/focus.ts';
 import type { Focus } from '../../store/run/focus.ts';
-import type { ControlMessages } from '../../i18n/load-controls.ts';
+import type { ControlMessages } from '../../i18n/controls/en.ts';
 import { useApp, useShell } from './context.ts';
 import { textOf } from './controls.ts';
 

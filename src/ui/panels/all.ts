@@ -1,9 +1,7 @@
 /** The component of each panel. A few are bundled here; the rest load separately. */
 import type { ComponentType } from 'react';
 import type { Panel } from '../../store/state/state.ts';
-import { loadPanels } from '../../i18n/load-panels.ts';
-import { loadProof } from '../../i18n/load-proof.ts';
-import { loadShare } from '../../i18n/load-share.ts';
+import { loadPanels, loadProof, loadShare } from '../../i18n/catalogues.ts';
 import { AboutPanel } from './about/about.tsx';
 import { KeysPanel } from './keys/keys.tsx';
 import { MorePanel } from './more/more.tsx';

@@ -1,7 +1,7 @@
 /** Lazy-loading for the panels that show internals. Their code and messages load when one is first opened. */
 import type { ComponentType } from 'react';
-import { loadInside } from '../../i18n/load-inside.ts';
-import type { InsideMessages } from '../../i18n/load-inside.ts';
+import { loadInside } from '../../i18n/catalogues.ts';
+import type { InsideMessages } from '../../i18n/inspector/en/index.ts';
 import { usePanelChunk } from '../base/lazy.ts';
 import type { Load } from '../base/lazy.ts';
 

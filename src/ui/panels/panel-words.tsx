@@ -1,8 +1,8 @@
 /** Provides the messages of the bundled panels, which are loaded together with those panels. */
 import { createContext, useContext } from 'react';
 import type { ComponentType } from 'react';
-import { loadPanels } from '../../i18n/load-panels.ts';
-import type { PanelMessages } from '../../i18n/load-panels.ts';
+import { loadPanels } from '../../i18n/catalogues.ts';
+import type { PanelMessages } from '../../i18n/panels/en.ts';
 import { usePanelChunk } from '../base/lazy.ts';
 
 const PanelWords = createContext<PanelMessages | null>(null);

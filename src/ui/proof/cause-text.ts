@@ -1,6 +1,6 @@
 /** Explains why a client missed a write, using only the cause that the engine recorded. */
 import type { FoundViolation, NamedCut, OperationRecord } from '../../engine/index.ts';
-import type { ProofMessages } from '../../i18n/load-proof.ts';
+import type { ProofMessages } from '../../i18n/proof/en.ts';
 import { fibreName, placeName } from '../../i18n/names.ts';
 import { clientName } from '../text/evidence.ts';
 import type { EvidenceContext } from '../text/evidence.ts';

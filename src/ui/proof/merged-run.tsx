@@ -1,8 +1,8 @@
 /** Verdict for CRDT data, where linearizability is not checked: convergence, lost writes and the latest operations. */
 import { useMemo } from 'react';
 import type { OperationRecord } from '../../engine/index.ts';
-import { loadProof } from '../../i18n/load-proof.ts';
-import type { ProofMessages } from '../../i18n/load-proof.ts';
+import { loadProof } from '../../i18n/catalogues.ts';
+import type { ProofMessages } from '../../i18n/proof/en.ts';
 import { useApp, useMessages } from '../base/context.ts';
 import { OutcomeMark } from '../base/icons/icons.tsx';
 import { usePanelChunk } from '../base/lazy.ts';

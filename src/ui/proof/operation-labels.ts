@@ -1,6 +1,6 @@
 /** Labels operations in a proof by their client, adding amount and time only to disambiguate. */
 import type { OperationRecord } from '../../engine/index.ts';
-import type { OperationLabel } from '../../i18n/load-proof.ts';
+import type { OperationLabel } from '../../i18n/proof/en.ts';
 import { amountAsked, changeVerb } from '../text/phone-text.ts';
 import { clientName } from '../text/evidence.ts';
 import type { EvidenceContext } from '../text/evidence.ts';

@@ -1,8 +1,8 @@
 /** Proof diagram for an imported history: processes over time, with operations labelled A, B, C. */
 import { useMemo } from 'react';
-import { loadProof } from '../../i18n/load-proof.ts';
-import type { ProofMessages } from '../../i18n/load-proof.ts';
-import type { RecordMessages } from '../../i18n/load-records.ts';
+import { loadProof } from '../../i18n/catalogues.ts';
+import type { ProofMessages } from '../../i18n/proof/en.ts';
+import type { RecordMessages } from '../../i18n/history-io/en.ts';
 import { letter, operationNotation } from '../../i18n/history-io/explanation-text.ts';
 import type { ExplanationLike } from '../../i18n/history-io/explanation-text.ts';
 import { useLazy } from '../base/lazy.ts';

@@ -5,7 +5,7 @@ import type {
   Intervention,
   OperationRecord,
 } from '../../engine/index.ts';
-import type { ProofMessages } from '../../i18n/load-proof.ts';
+import type { ProofMessages } from '../../i18n/proof/en.ts';
 import { amountAsked, balanceInReply, changeVerb } from '../text/phone-text.ts';
 import { clientName } from '../text/evidence.ts';
 import type { EvidenceContext } from '../text/evidence.ts';

@@ -8,7 +8,7 @@ import type {
   OperationRecord,
 } from '../../engine/index.ts';
 import { explainAmong, explainViolation } from '../../store/run/violations.ts';
-import type { ProofMessages } from '../../i18n/load-proof.ts';
+import type { ProofMessages } from '../../i18n/proof/en.ts';
 import { rivalsAmong, violationText } from '../text/evidence.ts';
 import type { EvidenceContext } from '../text/evidence.ts';
 import { causeText } from './cause-text.ts';

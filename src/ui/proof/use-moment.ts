@@ -1,7 +1,7 @@
 /** The moment being shown on the map, with the lazy-loaded messages that describe it. */
 import type { ViolationMoment } from '../../store/state/state.ts';
-import { loadProof } from '../../i18n/load-proof.ts';
-import type { ProofMessages } from '../../i18n/load-proof.ts';
+import { loadProof } from '../../i18n/catalogues.ts';
+import type { ProofMessages } from '../../i18n/proof/en.ts';
 import { useApp } from '../base/context.ts';
 import { useLazy } from '../base/lazy.ts';
 import type { Load } from '../base/lazy.ts';

@@ -1,6 +1,6 @@
 /** Says which reply would have kept the history linearizable. Returns null unless that is certain. */
 import type { FoundViolation, OperationRecord } from '../../engine/index.ts';
-import type { ProofMessages } from '../../i18n/load-proof.ts';
+import type { ProofMessages } from '../../i18n/proof/en.ts';
 import { clientName } from '../text/evidence.ts';
 import type { EvidenceContext } from '../text/evidence.ts';
 

@@ -2,7 +2,7 @@
 import type { ComponentType } from 'react';
 import type { ReplicaInspection, ServiceModel } from '../../engine/index.ts';
 import type { ServiceDefaults, UpstreamDefaultId } from '../../store/run/as-shipped.ts';
-import type { InsideMessages } from '../../i18n/load-inside.ts';
+import type { InsideMessages } from '../../i18n/inspector/en/index.ts';
 import type { Fact } from '../base/facts.tsx';
 import type { InspectorContext } from './inspector-context.ts';
 

@@ -1,6 +1,6 @@
 /** An edit to a list or text value, which cannot be described by an amount. */
 import type { OperationRecord } from '../../engine/index.ts';
-import type { ProofMessages } from '../../i18n/load-proof.ts';
+import type { ProofMessages } from '../../i18n/proof/en.ts';
 
 export interface ContentEdit {
   readonly f: keyof ProofMessages['acts'];

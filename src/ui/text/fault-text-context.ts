@@ -1,6 +1,6 @@
 /** The message catalogues and name lookups needed to describe faults. */
 import type { Scenario } from '../../engine/index.ts';
-import type { FaultMessages } from '../../i18n/load-faults.ts';
+import type { FaultMessages } from '../../i18n/faults/en.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { fibreName } from '../../i18n/names.ts';
 import { homeOf } from './client-location.ts';

@@ -3,7 +3,7 @@ import type { Availability, Scenario } from '../../engine/index.ts';
 import { focusOf } from '../../store/run/focus.ts';
 import type { Metrics, ShownSide } from '../../store/state/state.ts';
 import { count } from '../../i18n/format.ts';
-import type { DashboardMessages } from '../../i18n/load-dashboard.ts';
+import type { DashboardMessages } from '../../i18n/dashboard/en.ts';
 
 /** A metric's rating, shown as a colour (`data-grade`), an icon and a word. `none` means no data yet. */
 export type Grade = 'good' | 'partial' | 'bad' | 'none';

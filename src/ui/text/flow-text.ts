@@ -7,7 +7,7 @@ import type { FlightFrame } from '../../store/state/app.ts';
 import type { RunSummary } from '../../store/state/state.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { rupees } from '../../i18n/format.ts';
-import type { FlowMessages } from '../../i18n/load-flows.ts';
+import type { FlowMessages } from '../../i18n/flows/en.ts';
 import { personName, placeName } from '../../i18n/names.ts';
 import type { MarkKind } from '../base/icons/icons.tsx';
 import type { Ticket } from './phone-text.ts';

@@ -15,7 +15,7 @@ import { builtInLesson } from '../../store/lesson/talks.ts';
 import type { Language } from '../../store/state/state.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { count, duration, list } from '../../i18n/format.ts';
-import type { LearnMessages } from '../../i18n/load-learn.ts';
+import type { LearnMessages } from '../../i18n/learn/all-en.ts';
 import { cutName, fibreName, personName, placeName } from '../../i18n/names.ts';
 
 export interface LessonTextContext {

@@ -3,7 +3,7 @@ import type { LogEvent, OperationId, OperationRecord, Scenario } from '../../eng
 import { parentOperation } from '../../engine/internal.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { list } from '../../i18n/format.ts';
-import type { InsideMessages } from '../../i18n/load-inside.ts';
+import type { InsideMessages } from '../../i18n/inspector/en/index.ts';
 import { fibreName, personName } from '../../i18n/names.ts';
 import { amountAsked, changeVerb } from './phone-text.ts';
 import type { Places } from './places.ts';

@@ -1,11 +1,9 @@
 /** The three message catalogues that are lazy-loaded with the timeline. */
 import { createContext, use, useMemo } from 'react';
-import type { FaultMessages } from '../../i18n/load-faults.ts';
-import { loadFaultMessages } from '../../i18n/load-faults.ts';
-import type { InsideMessages } from '../../i18n/load-inside.ts';
-import { loadInside } from '../../i18n/load-inside.ts';
-import type { TimeMessages } from '../../i18n/load-time.ts';
-import { loadTime } from '../../i18n/load-time.ts';
+import type { FaultMessages } from '../../i18n/faults/en.ts';
+import { loadFaultMessages, loadInside, loadTime } from '../../i18n/catalogues.ts';
+import type { InsideMessages } from '../../i18n/inspector/en/index.ts';
+import type { TimeMessages } from '../../i18n/timeline/en.ts';
 import { faultTextContext } from './fault-text-context.ts';
 import { placesOf } from './places.ts';
 import { useApp, useMessages } from '../base/context.ts';

@@ -5,7 +5,7 @@ import type { BranchNode } from '../../store/run/branch-tree.ts';
 import { isTuned } from '../../store/run/main-service.ts';
 import type { Stepped } from '../../store/state/state.ts';
 import { exactMoment, list } from '../../i18n/format.ts';
-import type { TimeMessages } from '../../i18n/load-time.ts';
+import type { TimeMessages } from '../../i18n/timeline/en.ts';
 import { cutName, fibreName, personName } from '../../i18n/names.ts';
 import { interventionStatusText } from './intervention-text.ts';
 import { amountIn } from './phone-text.ts';

@@ -4,16 +4,14 @@ import type { Trail } from '../../engine/internal.ts';
 import { focusOf } from '../../store/run/focus.ts';
 import type { RunSummary, State } from '../../store/state/state.ts';
 import type { Language } from '../../i18n/language.ts';
+import { loadFlowWords } from '../../i18n/catalogues.ts';
 import { useApp, useScreen, useShell } from '../base/context.ts';
 import { useLazy } from '../base/lazy.ts';
 import type { Screen } from '../base/screen.ts';
 
 export async function loadFlows(language: Language) {
-  const [format, { loadFlowWords }] = await Promise.all([
-    import('./flow-text.ts'),
-    import('../../i18n/load-flows.ts'),
-  ]);
-  return { format, says: await loadFlowWords(language) };
+  const [format, says] = await Promise.all([import('./flow-text.ts'), loadFlowWords(language)]);
+  return { format, says };
 }
 
 function isWanted({ scenario }: State): boolean {

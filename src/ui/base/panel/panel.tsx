@@ -5,7 +5,7 @@
 import { use, useEffect, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
 import { isModeless, isOfOneRun, panelOf } from '../../../store/state/panels.ts';
-import { loadCompareMessages } from '../../../i18n/load-compare.ts';
+import { loadCompareMessages } from '../../../i18n/catalogues.ts';
 import { ToolIcon } from '../icons/icons.tsx';
 import { Replaying } from '../replaying.tsx';
 import { useActions, useApp, useShell, useMessages } from '../context.ts';

@@ -1,6 +1,6 @@
 /** The thin timeline on the bar's upper edge. A tap opens the full timeline panel. */
 import { useMemo } from 'react';
-import type { TimeMessages } from '../../../i18n/load-time.ts';
+import type { TimeMessages } from '../../../i18n/timeline/en.ts';
 import { useActions, useApp } from '../../base/context.ts';
 import { useLazy } from '../../base/lazy.ts';
 import { Bands, useBands } from '../../panels/timeline/bands.tsx';

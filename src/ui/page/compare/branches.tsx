@@ -2,7 +2,7 @@
 import type { Run } from '../../../engine/index.ts';
 import { divergenceTime } from '../../../store/run/branch-tree.ts';
 import type { State } from '../../../store/state/state.ts';
-import type { ComparedDifferences, CompareMessages } from '../../../i18n/load-compare.ts';
+import type { ComparedDifferences, CompareMessages } from '../../../i18n/compare/en.ts';
 import { useLazy } from '../../base/lazy.ts';
 import { loadCatalogues, useCreateTimelineText } from '../../text/time-kit.ts';
 import type { Catalogues } from '../../text/time-kit.ts';

@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import { isTuned, isAsShipped, overridden, currentMode } from '../../../store/run/main-service.ts';
 import type { Phone } from '../../../store/state/state.ts';
-import type { CompareMessages } from '../../../i18n/load-compare.ts';
+import type { CompareMessages } from '../../../i18n/compare/en.ts';
 import { personInitial, personName } from '../../../i18n/names.ts';
 import { OutcomeMark, ToolIcon } from '../../base/icons/icons.tsx';
 import { LiveMap } from '../map/map-wiring.tsx';

@@ -5,7 +5,7 @@
 import { useRef, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { App } from '../../../store/state/app.ts';
-import type { CompareMessages } from '../../../i18n/load-compare.ts';
+import type { CompareMessages } from '../../../i18n/compare/en.ts';
 import { PanelHost } from '../panels.tsx';
 import { Shell, useApp, useShell } from '../../base/context.ts';
 import { useChoiceKey, useComparedChoices } from '../../base/controls.ts';

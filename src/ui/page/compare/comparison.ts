@@ -5,7 +5,7 @@ import { focusOf } from '../../../store/run/focus.ts';
 import { metricsOf } from '../../../store/run/metrics.ts';
 import type { Metrics, ShownSide, State } from '../../../store/state/state.ts';
 import { shortTime } from '../../../i18n/format.ts';
-import type { DashboardMessages } from '../../../i18n/load-dashboard.ts';
+import type { DashboardMessages } from '../../../i18n/dashboard/en.ts';
 import { availabilityGrade, consistencyOf, sumAvailability } from '../../text/figures.ts';
 
 export type ComparedSystem = Pick<State, 'scenario' | 'slice' | 'replaying' | 'trouble'>;

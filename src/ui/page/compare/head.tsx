@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import { optionInForce } from '../../../store/run/choices.ts';
 import type { App } from '../../../store/state/app.ts';
-import type { ComparedDifferences, CompareMessages } from '../../../i18n/load-compare.ts';
+import type { ComparedDifferences, CompareMessages } from '../../../i18n/compare/en.ts';
 import { useActions, useApp, useScreen, useShell } from '../../base/context.ts';
 import { runUnder } from '../../base/compare-modes.ts';
 import { useComparedChoices } from '../../base/controls.ts';

@@ -1,7 +1,7 @@
 /** The comparison in one line: which systems are available, which are linearizable, and which is fastest. */
 import type { State } from '../../../store/state/state.ts';
 import { shortTime } from '../../../i18n/format.ts';
-import type { CompareMessages } from '../../../i18n/load-compare.ts';
+import type { CompareMessages } from '../../../i18n/compare/en.ts';
 import type { ShellContext } from '../../base/context.ts';
 import { runName } from '../../base/controls.ts';
 import { availabilityText } from '../../text/figures.ts';

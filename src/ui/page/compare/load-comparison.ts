@@ -1,6 +1,6 @@
 /** Lazy-loads the comparison view and its messages. */
-import { loadCompareMessages } from '../../../i18n/load-compare.ts';
-import type { CompareMessages } from '../../../i18n/load-compare.ts';
+import { loadCompareMessages } from '../../../i18n/catalogues.ts';
+import type { CompareMessages } from '../../../i18n/compare/en.ts';
 import type { Load } from '../../base/lazy.ts';
 
 type Kit = { readonly says: CompareMessages } & typeof import('./comparison-view.tsx');

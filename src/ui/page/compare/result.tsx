@@ -1,5 +1,5 @@
 /** What a system came to: its rows, and its scoreboard. */
-import type { CompareMessages } from '../../../i18n/load-compare.ts';
+import type { CompareMessages } from '../../../i18n/compare/en.ts';
 import { useApp } from '../../base/context.ts';
 import { useRunName } from '../../base/controls.ts';
 import { Scoreboard } from '../scoreboard/scoreboard.tsx';

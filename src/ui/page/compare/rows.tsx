@@ -6,7 +6,7 @@ import { focusOf } from '../../../store/run/focus.ts';
 import { metricsOf } from '../../../store/run/metrics.ts';
 import type { Metrics } from '../../../store/state/state.ts';
 import { count, shortTime } from '../../../i18n/format.ts';
-import type { CompareMessages } from '../../../i18n/load-compare.ts';
+import type { CompareMessages } from '../../../i18n/compare/en.ts';
 import { useActions, useApp, useMessages } from '../../base/context.ts';
 import { useEverySystem } from '../../base/systems.ts';
 import {

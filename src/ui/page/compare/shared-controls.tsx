@@ -5,7 +5,7 @@ import { PhoneButtons } from '../phones/phone-buttons.tsx';
 import { Owner } from '../phones/phone-row.tsx';
 import { hasFlows } from '../trail/trail-place.tsx';
 import { personInitial, personName } from '../../../i18n/names.ts';
-import type { CompareMessages } from '../../../i18n/load-compare.ts';
+import type { CompareMessages } from '../../../i18n/compare/en.ts';
 
 export function SharedPhoneControls({ says: text }: { readonly says: CompareMessages }) {
   const { words } = useShell();

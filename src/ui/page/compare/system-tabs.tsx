@@ -1,6 +1,6 @@
 /** Tabs, named by mode, for switching between the compared systems on a phone. */
 import type { App } from '../../../store/state/app.ts';
-import type { CompareMessages } from '../../../i18n/load-compare.ts';
+import type { CompareMessages } from '../../../i18n/compare/en.ts';
 import { Shell, useShell } from '../../base/context.ts';
 import { ToolIcon } from '../../base/icons/icons.tsx';
 import { ComparisonModeSelect } from './mode-select.tsx';

@@ -5,7 +5,7 @@ import { useShallow } from 'zustand/shallow';
 import type { Micros } from '../../../engine/index.ts';
 import { latestPartition, metricsOf } from '../../../store/run/metrics.ts';
 import { wholeSeconds } from '../../../i18n/format.ts';
-import type { DashboardMessages } from '../../../i18n/load-dashboard.ts';
+import type { DashboardMessages } from '../../../i18n/dashboard/en.ts';
 import { useActions, useApp, useMessages } from '../../base/context.ts';
 import { OtherModeSwitch } from '../../base/other-mode-switch.tsx';
 import { Replaying } from '../../base/replaying.tsx';

@@ -2,7 +2,7 @@
 import type { ScaleLinear } from 'd3';
 import type { Scenario } from '../../../engine/index.ts';
 import type { Metrics } from '../../../store/state/state.ts';
-import type { DashboardMessages } from '../../../i18n/load-dashboard.ts';
+import type { DashboardMessages } from '../../../i18n/dashboard/en.ts';
 
 export interface DashboardView {
   readonly says: DashboardMessages;

@@ -1,7 +1,7 @@
 /** In a talk, shows an exercise's link as a QR code, so that the audience can solve it on their phones. */
 import { useMemo } from 'react';
 import { fragmentOf } from '../../../store/lesson/links.ts';
-import { loadShare } from '../../../i18n/load-share.ts';
+import { loadShare } from '../../../i18n/catalogues.ts';
 import { useLazy } from '../../base/lazy.ts';
 import { useProgress } from '../../panels/learn/kit.ts';
 import type { LessonTextProps } from '../../panels/learn/kit.ts';

@@ -7,8 +7,6 @@ import { ToolIcon } from '../../base/icons/icons.tsx';
 import { LegendMark, MARK_GROUPS } from './legend-marks.tsx';
 import './legend.css';
 
-export { loadLegendWords } from '../../../i18n/load-legend.ts';
-
 interface LegendProps {
   readonly says: LegendMessages;
   readonly opener: RefObject<HTMLElement | null>;

@@ -2,13 +2,14 @@
 import { useCallback, useRef, useState } from 'react';
 import type { Scenario } from '../../../engine/index.ts';
 import { valueKindOfKey, focusOf, focusOptions } from '../../../store/run/focus.ts';
+import { loadLegendWords } from '../../../i18n/catalogues.ts';
 import type { Language } from '../../../i18n/load.ts';
 import { useActions, useApp, useMessages } from '../../base/context.ts';
 import { useLazy } from '../../base/lazy.ts';
 import './map-notes.css';
 
 async function loadLegend(language: Language) {
-  const { Legend, loadLegendWords } = await import('./legend.tsx');
+  const { Legend } = await import('./legend.tsx');
   return { Legend, says: await loadLegendWords(language) };
 }
 

@@ -3,7 +3,7 @@ import { useId, useMemo } from 'react';
 import type { SystemRecord } from '../../../engine/internal.ts';
 import { choicesInView, slidersOf, viewIn } from '../../../store/run/choices.ts';
 import type { Control } from '../../../store/run/choices.ts';
-import { loadControls } from '../../../i18n/load-controls.ts';
+import { loadControls } from '../../../i18n/catalogues.ts';
 import { useActions, useApp, useShell } from '../../base/context.ts';
 import { choose, labelOf, textOf, useChoiceKey, useOptionInForce } from '../../base/controls.ts';
 import { useLazy } from '../../base/lazy.ts';

@@ -1,6 +1,6 @@
 /** A system's own numbers, each with a mark where it has a condition. A row opens its cases. */
 import { isMet, readingsOfConditions } from '../../../engine/internal.ts';
-import { loadControls } from '../../../i18n/load-controls.ts';
+import { loadControls } from '../../../i18n/catalogues.ts';
 import { useShell } from '../../base/context.ts';
 import { useLazy } from '../../base/lazy.ts';
 import { useScoreboard } from '../../base/scoreboard.ts';

@@ -1,8 +1,8 @@
 /** Over the map of a system: its name, which opens its panel, and one try at a time. */
 import { useEffect, useState } from 'react';
 import type { Try } from '../../../engine/internal.ts';
-import { loadGallery } from '../../../i18n/load-gallery.ts';
-import type { GalleryMessages } from '../../../i18n/load-gallery.ts';
+import { loadGallery } from '../../../i18n/catalogues.ts';
+import type { GalleryMessages } from '../../../i18n/gallery/en.ts';
 import { useActions, useApp, useScreen, useShell, useMessages } from '../../base/context.ts';
 import { ToolIcon } from '../../base/icons/icons.tsx';
 import { useLazy } from '../../base/lazy.ts';

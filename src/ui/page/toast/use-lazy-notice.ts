@@ -1,10 +1,12 @@
 /** Lazy-loaded text for notices about interventions, links, files and other engine versions. */
 import { useCallback, useState } from 'react';
 import type { Notice } from '../../../store/state/state.ts';
-import { loadEditor } from '../../../i18n/load-editor.ts';
-import { loadCompareMessages } from '../../../i18n/load-compare.ts';
-import { loadProblems } from '../../../i18n/load-problems.ts';
-import { loadShare } from '../../../i18n/load-share.ts';
+import {
+  loadEditor,
+  loadCompareMessages,
+  loadProblems,
+  loadShare,
+} from '../../../i18n/catalogues.ts';
 import { personName } from '../../../i18n/names.ts';
 import { useFaultKit } from '../../panels/faults/use-fault-kit.ts';
 import { useApp, useMessages } from '../../base/context.ts';

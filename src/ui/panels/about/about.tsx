@@ -7,8 +7,8 @@ import type { VisibleInterventionKind } from '../../../store/run/intervention-no
 import { currentMode } from '../../../store/run/main-service.ts';
 import { OPENING_SCENARIO, OPENING_SEED } from '../../../store/opening/opening.ts';
 import type { Messages } from '../../../i18n/en.ts';
-import type { PanelMessages } from '../../../i18n/load-panels.ts';
-import { loadFaultMessages } from '../../../i18n/load-faults.ts';
+import type { PanelMessages } from '../../../i18n/panels/en.ts';
+import { loadFaultMessages } from '../../../i18n/catalogues.ts';
 import { fibreName, personName, placeName } from '../../../i18n/names.ts';
 import { list } from '../../../i18n/format.ts';
 import { interventionStatusText } from '../../text/intervention-text.ts';

@@ -3,7 +3,7 @@ import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import { bugSearchOf } from '../../../store/jobs/bug-search.ts';
 import type { InjectedBugName } from '../../../store/run/bugs.ts';
-import type { BugMessages } from '../../../i18n/load-bugs.ts';
+import type { BugMessages } from '../../../i18n/bugs/en.ts';
 import { evidenceText } from '../../text/bug-text.ts';
 import { useShell } from '../../base/context.ts';
 

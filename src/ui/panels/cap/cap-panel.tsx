@@ -1,7 +1,7 @@
 /** Explains C, A and P, each alongside what the current run shows about it. */
 import type { ReactNode } from 'react';
-import { loadCap } from '../../../i18n/load-cap.ts';
-import type { CapMessages } from '../../../i18n/load-cap.ts';
+import { loadCap } from '../../../i18n/catalogues.ts';
+import type { CapMessages } from '../../../i18n/cap/en.ts';
 import { markedIds } from '../../../store/run/marked.ts';
 import type { RunSummary } from '../../../store/state/state.ts';
 import { Panel } from '../../base/panel/panel.tsx';

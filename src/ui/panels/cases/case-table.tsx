@@ -3,7 +3,7 @@ import { useState } from 'react';
 import type { Case, CaseGroup, NamedReading } from '../../../engine/internal.ts';
 import { focusOf, focusOptions } from '../../../store/run/focus.ts';
 import { count, moment, rupees } from '../../../i18n/format.ts';
-import type { ControlMessages } from '../../../i18n/load-controls.ts';
+import type { ControlMessages } from '../../../i18n/controls/en.ts';
 import { personName, placeName } from '../../../i18n/names.ts';
 import { useActions, useApp, useMessages } from '../../base/context.ts';
 

@@ -2,8 +2,8 @@
 import { useId, useState } from 'react';
 import type { NamedReading } from '../../../engine/internal.ts';
 import { count, rupees } from '../../../i18n/format.ts';
-import { loadControls } from '../../../i18n/load-controls.ts';
-import type { ControlMessages } from '../../../i18n/load-controls.ts';
+import { loadControls } from '../../../i18n/catalogues.ts';
+import type { ControlMessages } from '../../../i18n/controls/en.ts';
 import { useScreen, useShell } from '../../base/context.ts';
 import { textOf } from '../../base/controls.ts';
 import { usePanelChunk } from '../../base/lazy.ts';

@@ -5,7 +5,7 @@
 import { useId, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
 import type { OperationRecord } from '../../../engine/index.ts';
-import type { MeterMessages } from '../../../i18n/load-meters.ts';
+import type { MeterMessages } from '../../../i18n/meters/en.ts';
 import { RowTable } from '../../base/facts.tsx';
 import { useViewportSize } from '../../map/use-viewport-size.ts';
 import { OperationsLink } from '../meters/operations-link.tsx';

@@ -1,8 +1,8 @@
 /** The context shared by the history-check components: the checker client and the messages. */
 import { createContext, use } from 'react';
 import type { HistoryCheck } from '../../../store/jobs/history-check.ts';
-import type { JudgeMessages } from '../../../i18n/load-judge.ts';
-import type { RecordMessages } from '../../../i18n/load-records.ts';
+import type { JudgeMessages } from '../../../i18n/consistency/en.ts';
+import type { RecordMessages } from '../../../i18n/history-io/en.ts';
 
 export interface HistoryCheckContextValue {
   readonly judge: HistoryCheck;

@@ -2,9 +2,8 @@
 import { useMemo } from 'react';
 import type { ReactNode } from 'react';
 import { historyCheckOf } from '../../../store/jobs/history-check.ts';
-import { loadJudge } from '../../../i18n/load-judge.ts';
-import type { JudgeMessages } from '../../../i18n/load-judge.ts';
-import { loadRecords } from '../../../i18n/load-records.ts';
+import { loadJudge, loadRecords } from '../../../i18n/catalogues.ts';
+import type { JudgeMessages } from '../../../i18n/consistency/en.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { useShell } from '../../base/context.ts';
 import { usePanelChunk } from '../../base/lazy.ts';

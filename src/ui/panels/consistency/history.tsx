@@ -1,7 +1,7 @@
 /** One checked history: its verdict, and the few operations that prove it. */
 import { useStore } from 'zustand';
 import type { JudgedHistory, JudgedRecord } from '../../../store/jobs/history-check.ts';
-import type { JudgeMessages } from '../../../i18n/load-judge.ts';
+import type { JudgeMessages } from '../../../i18n/consistency/en.ts';
 import {
   isEventualModelName,
   isolationSentences,

@@ -1,7 +1,7 @@
 /** Lists the results of the application invariants, which are independent of the consistency model. */
 import type { OperationRecord } from '../../../engine/index.ts';
 import type { InvariantReport } from '../../../store/jobs/consistency-models.ts';
-import type { JudgeMessages } from '../../../i18n/load-judge.ts';
+import type { JudgeMessages } from '../../../i18n/consistency/en.ts';
 import { OperationTable } from '../operations/operations.tsx';
 import { useHistoryCheck } from './history-check-context.ts';
 import { OperationSentences } from './proof.tsx';

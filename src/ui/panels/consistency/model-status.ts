@@ -1,6 +1,6 @@
 /** The displayed status of a consistency model. A model that nothing tested is `vacuous`, not `held`. */
 import type { ExplainedModelResult } from '../../../store/jobs/consistency-models.ts';
-import type { JudgeMessages } from '../../../i18n/load-judge.ts';
+import type { JudgeMessages } from '../../../i18n/consistency/en.ts';
 
 export type ModelStatus = 'held' | 'broken' | 'vacuous' | 'unknown';
 

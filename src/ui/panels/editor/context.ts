@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import type { Scenario } from '../../../engine/index.ts';
 import type { ScenarioWarning, Problem } from '../../../store/editor/draft.ts';
 import type { Editing, Editor } from '../../../store/editor/editing.ts';
-import type { EditorMessages } from '../../../i18n/load-editor.ts';
+import type { EditorMessages } from '../../../i18n/editor/en.ts';
 import { wordsAt } from '../../text/words-at.ts';
 import type { ProblemTextContext } from '../../text/problem-text.ts';
 

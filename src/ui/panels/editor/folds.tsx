@@ -2,7 +2,7 @@
 import type { MouseEvent, ReactNode } from 'react';
 import type { Scenario } from '../../../engine/index.ts';
 import { count } from '../../../i18n/format.ts';
-import type { EditorMessages } from '../../../i18n/load-editor.ts';
+import type { EditorMessages } from '../../../i18n/editor/en.ts';
 import { useMessages } from '../../base/context.ts';
 import { useEditor, useEditing } from './context.ts';
 import { fieldId } from './fields.tsx';

@@ -8,7 +8,7 @@ import {
   repairServiceReferences,
   datatypeActions,
 } from '../../../store/editor/services.ts';
-import type { EditorMessages } from '../../../i18n/load-editor.ts';
+import type { EditorMessages } from '../../../i18n/editor/en.ts';
 import { personName, placeName } from '../../../i18n/names.ts';
 import { useMessages } from '../../base/context.ts';
 import { requestVerb } from '../../text/phone-text.ts';

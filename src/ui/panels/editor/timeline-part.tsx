@@ -6,7 +6,7 @@ import type { SetWhat } from '../../../store/editor/draft.ts';
 import { MODES } from '../../../store/run/main-service.ts';
 import type { Messages } from '../../../i18n/en.ts';
 import { moment } from '../../../i18n/format.ts';
-import type { EditorMessages } from '../../../i18n/load-editor.ts';
+import type { EditorMessages } from '../../../i18n/editor/en.ts';
 import { fibreName, personName, placeName } from '../../../i18n/names.ts';
 import { useMessages } from '../../base/context.ts';
 import { wordsAt } from '../../text/words-at.ts';

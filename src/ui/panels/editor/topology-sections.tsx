@@ -4,7 +4,7 @@ import type { Fibre, LatencySpec, Scenario } from '../../../engine/index.ts';
 import { freshId, withValue, removeEntity } from '../../../store/editor/edits.ts';
 import { knownPlaces, typicalOf, defaultLink } from '../../../store/editor/draft.ts';
 import { shortTime, span } from '../../../i18n/format.ts';
-import type { EditorMessages } from '../../../i18n/load-editor.ts';
+import type { EditorMessages } from '../../../i18n/editor/en.ts';
 import { fibreName, placeName } from '../../../i18n/names.ts';
 import { useMessages } from '../../base/context.ts';
 import { useEditor } from './context.ts';

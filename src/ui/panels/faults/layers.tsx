@@ -1,7 +1,7 @@
 /** The fault tools' additions to the map: marks, tags, the storm tool, menu actions and accessible labels. */
 import type { State } from '../../../store/state/state.ts';
 import type { ReplicaFrame, App, Frame } from '../../../store/state/app.ts';
-import type { FaultMessages } from '../../../i18n/load-faults.ts';
+import type { FaultMessages } from '../../../i18n/faults/en.ts';
 import type { Messages } from '../../../i18n/en.ts';
 import type { DotModel } from '../../../render/map-model.ts';
 import { withMovedClients } from '../../../render/moved-clients.ts';

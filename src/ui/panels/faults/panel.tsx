@@ -3,7 +3,7 @@ import { useEffect } from 'react';
 import { Panel } from '../../base/panel/panel.tsx';
 import { useActions, useScreen, useShell } from '../../base/context.ts';
 import type { FaultSelection } from '../../base/screen.ts';
-import type { FaultMessages } from '../../../i18n/load-faults.ts';
+import type { FaultMessages } from '../../../i18n/faults/en.ts';
 import { ActiveFaults } from './active-faults.tsx';
 import { LinkFaultsSection } from './link-section.tsx';
 import { ReplicaFaultsSection } from './replica-section.tsx';

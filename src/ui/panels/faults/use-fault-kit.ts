@@ -1,7 +1,7 @@
 /** The messages, menus and map marks for faults other than cuts. Lazy-loaded to keep the initial bundle small. */
 import { useCallback, useState } from 'react';
-import { loadFaultMessages } from '../../../i18n/load-faults.ts';
-import type { FaultMessages } from '../../../i18n/load-faults.ts';
+import { loadFaultMessages } from '../../../i18n/catalogues.ts';
+import type { FaultMessages } from '../../../i18n/faults/en.ts';
 import { useLazy } from '../../base/lazy.ts';
 import type { Load } from '../../base/lazy.ts';
 

@@ -3,7 +3,7 @@ import { useMemo } from 'react';
 import type { HostFault } from '../../../engine/index.ts';
 import type { State, UntimedIntervention } from '../../../store/state/state.ts';
 import type { ReplicaFrame } from '../../../store/state/app.ts';
-import type { FaultMessages } from '../../../i18n/load-faults.ts';
+import type { FaultMessages } from '../../../i18n/faults/en.ts';
 import { placesOf } from '../../text/places.ts';
 import { useReplicas } from '../../text/use-replicas.ts';
 import { useApp, useShell } from '../../base/context.ts';

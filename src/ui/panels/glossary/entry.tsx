@@ -1,6 +1,6 @@
 /** The body of a glossary entry, used in the glossary panel and in the term dialog. */
 import type { Term } from '../../../i18n/glossary/terms.ts';
-import type { GlossaryMessages } from '../../../i18n/load-glossary.ts';
+import type { GlossaryMessages } from '../../../i18n/glossary/en.ts';
 import { useShell } from '../../base/context.ts';
 import { linkTerms } from '../../base/terms.tsx';
 import { ENTRIES } from './entries.ts';

@@ -1,5 +1,5 @@
 /** A table of results with a button in each cell. It does not know where its numbers come from. */
-import type { GridMessages } from '../../../i18n/load-grid.ts';
+import type { GridMessages } from '../../../i18n/grid/en.ts';
 import './grid.css';
 
 export interface Figure {

@@ -12,8 +12,8 @@ import {
   laboratoryOf,
 } from '../../../store/jobs/laboratory.ts';
 import type { Experiment, Laboratory } from '../../../store/jobs/laboratory.ts';
-import { loadLaboratory } from '../../../i18n/load-laboratory.ts';
-import type { LaboratoryMessages } from '../../../i18n/load-laboratory.ts';
+import { loadLaboratory } from '../../../i18n/catalogues.ts';
+import type { LaboratoryMessages } from '../../../i18n/laboratory/en.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { useShell } from '../../base/context.ts';
 import { usePanelChunk } from '../../base/lazy.ts';

@@ -7,7 +7,7 @@ import {
   customExperiment,
 } from '../../../store/jobs/laboratory.ts';
 import type { Laboratory, CustomQuorumSystem } from '../../../store/jobs/laboratory.ts';
-import type { LaboratoryMessages } from '../../../i18n/load-laboratory.ts';
+import type { LaboratoryMessages } from '../../../i18n/laboratory/en.ts';
 import { FreshnessCurve } from './curve.tsx';
 import { Results } from './results.tsx';
 import { Running } from './running.tsx';

@@ -1,7 +1,7 @@
 /** An experiment's progress, with a button to stop or restart it. */
 import { useStore } from 'zustand';
 import type { Laboratory } from '../../../store/jobs/laboratory.ts';
-import type { LaboratoryMessages } from '../../../i18n/load-laboratory.ts';
+import type { LaboratoryMessages } from '../../../i18n/laboratory/en.ts';
 
 export function Running(props: {
   readonly says: LaboratoryMessages;

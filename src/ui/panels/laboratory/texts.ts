@@ -1,6 +1,6 @@
 /** Formats the laboratory's numbers and row labels. */
 import type { ExperimentRow } from '../../../store/jobs/laboratory.ts';
-import type { LaboratoryMessages } from '../../../i18n/load-laboratory.ts';
+import type { LaboratoryMessages } from '../../../i18n/laboratory/en.ts';
 
 type Shown = Pick<ExperimentRow, 'unit' | 'subject'>;
 type Estimate = { readonly low: number; readonly high: number };

@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'react';
 import { builtInLesson } from '../../../store/lesson/talks.ts';
 import { BUILT_IN_NAMES } from '../../../store/run/systems.ts';
-import type { LearnMessages } from '../../../i18n/load-learn.ts';
+import type { LearnMessages } from '../../../i18n/learn/all-en.ts';
 import { useShell } from '../../base/context.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { linkTerms } from '../../base/terms.tsx';

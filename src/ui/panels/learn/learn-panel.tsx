@@ -5,7 +5,7 @@ import { textOfFile } from '../../../store/persistence/documents.ts';
 import { readLessonText } from '../../../store/lesson/links.ts';
 import { BEGINNER_PATH, NUMBERED } from '../../../store/lesson/talks.ts';
 import type { Panel as PanelId } from '../../../store/state/state.ts';
-import { loadProblems } from '../../../i18n/load-problems.ts';
+import { loadProblems } from '../../../i18n/catalogues.ts';
 import { problemText } from '../../../i18n/problems.ts';
 import { useActions, useShell } from '../../base/context.ts';
 import { useLazy } from '../../base/lazy.ts';

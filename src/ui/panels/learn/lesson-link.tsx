@@ -1,5 +1,5 @@
 /** Shows a lesson's link with all the standard sharing options. */
-import { loadShare } from '../../../i18n/load-share.ts';
+import { loadShare } from '../../../i18n/catalogues.ts';
 import { useLazy } from '../../base/lazy.ts';
 import { ShareLink } from '../share/share-link.tsx';
 import '../share/share.css';

@@ -18,7 +18,7 @@ import type {
   MadeLesson,
   LessonSourceRun,
 } from '../../../store/lesson/maker.ts';
-import { loadProblems } from '../../../i18n/load-problems.ts';
+import { loadProblems } from '../../../i18n/catalogues.ts';
 import { problemText } from '../../../i18n/problems.ts';
 import { useActions, useApp, useShell } from '../../base/context.ts';
 import { useLazy } from '../../base/lazy.ts';

@@ -1,7 +1,7 @@
 /** The metrics panel: availability per site and definition, staleness, divergence and messages. */
 import { useMemo, useState } from 'react';
-import { loadMeters } from '../../../i18n/load-meters.ts';
-import type { MeterMessages } from '../../../i18n/load-meters.ts';
+import { loadMeters } from '../../../i18n/catalogues.ts';
+import type { MeterMessages } from '../../../i18n/meters/en.ts';
 import { usePanelChunk } from '../../base/lazy.ts';
 import { bandsOf } from '../charts/bands.ts';
 import { closedByColumn, columnsOf } from '../charts/buckets.ts';

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import type { OperationRecord } from '../../../engine/index.ts';
 import type { RunSummary } from '../../../store/state/state.ts';
 import { count, duration } from '../../../i18n/format.ts';
-import type { MeterMessages } from '../../../i18n/load-meters.ts';
+import type { MeterMessages } from '../../../i18n/meters/en.ts';
 import { focusOptions } from '../../../store/run/focus.ts';
 import { useApp } from '../../base/context.ts';
 import { RowTable } from '../../base/facts.tsx';

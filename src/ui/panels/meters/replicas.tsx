@@ -2,7 +2,7 @@
 import type { Run, Scenario } from '../../../engine/index.ts';
 import { focusOf, focusOptions } from '../../../store/run/focus.ts';
 import type { RunSummary } from '../../../store/state/state.ts';
-import type { MeterMessages } from '../../../i18n/load-meters.ts';
+import type { MeterMessages } from '../../../i18n/meters/en.ts';
 import { placeName } from '../../../i18n/names.ts';
 import { useActions, useApp, useMessages } from '../../base/context.ts';
 import { AllServices } from '../focus-notes.tsx';

@@ -1,5 +1,5 @@
 /** For limited stock, shows whether more was sold than existed. */
-import { loadProof } from '../../../i18n/load-proof.ts';
+import { loadProof } from '../../../i18n/catalogues.ts';
 import { useApp } from '../../base/context.ts';
 import { useLazy } from '../../base/lazy.ts';
 import { Stock } from '../../proof/merged-run.tsx';

@@ -9,7 +9,7 @@ import type {
 } from '../../../engine/index.ts';
 import { scenarioModelCard } from '../../../store/run/model-card.ts';
 import { duration, span } from '../../../i18n/format.ts';
-import type { InsideMessages } from '../../../i18n/load-inside.ts';
+import type { InsideMessages } from '../../../i18n/inspector/en/index.ts';
 import { FactTable, RowTable } from '../../base/facts.tsx';
 import type { InternalsPanelProps } from '../internals-panel.tsx';
 import { Panel } from '../../base/panel/panel.tsx';

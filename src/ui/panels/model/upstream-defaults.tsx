@@ -7,7 +7,7 @@ import { compareDefaults, shippedChange } from '../../../store/run/as-shipped.ts
 import type { DefaultsComparison, Original } from '../../../store/run/as-shipped.ts';
 import { isAsShipped } from '../../../store/run/main-service.ts';
 import { list } from '../../../i18n/format.ts';
-import type { InsideMessages } from '../../../i18n/load-inside.ts';
+import type { InsideMessages } from '../../../i18n/inspector/en/index.ts';
 import type { InternalsPanelProps } from '../internals-panel.tsx';
 import { PROTOCOL_UI } from '../../protocols/index.ts';
 import { useActions, useApp, useMessages } from '../../base/context.ts';

@@ -3,7 +3,7 @@
  * remotes send arrow keys instead of PageUp and PageDown.
  */
 import type { App } from '../../../store/state/app.ts';
-import { loadPresenterMessages } from '../../../i18n/load-presenter.ts';
+import { loadPresenterMessages } from '../../../i18n/catalogues.ts';
 import type { ShellContext } from '../../base/context.ts';
 import { goBack, goOn } from './presenter-navigation.ts';
 

@@ -8,7 +8,7 @@ import { BUILT_IN_SYSTEMS } from '../../../engine/internal.ts';
 import { OPENING_SECOND_MODE, MODES, currentMode } from '../../../store/run/main-service.ts';
 import { focusOf } from '../../../store/run/focus.ts';
 import type { State } from '../../../store/state/state.ts';
-import type { PresenterMessages } from '../../../i18n/load-presenter.ts';
+import type { PresenterMessages } from '../../../i18n/presenter/en.ts';
 import { cutName, personName } from '../../../i18n/names.ts';
 import type { Texts } from '../../base/load-system.ts';
 import { offeredAmount, isReadOnlyClient } from '../../base/offered.ts';

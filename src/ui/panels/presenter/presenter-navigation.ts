@@ -7,7 +7,7 @@ import { wasCut } from '../../../store/run/fault-status.ts';
 import { isTuned, isVoted, currentMode } from '../../../store/run/main-service.ts';
 import type { Micros } from '../../../engine/index.ts';
 import type { State } from '../../../store/state/state.ts';
-import type { DailyPrice } from '../../../i18n/load-presenter.ts';
+import type { DailyPrice } from '../../../i18n/price/en.ts';
 import type { ShellContext } from '../../base/context.ts';
 import type { Screen } from '../../base/screen.ts';
 import { performDemoStep, remainingDemoSteps } from './demo-steps.ts';

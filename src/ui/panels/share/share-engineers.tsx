@@ -1,6 +1,6 @@
 /** A collapsed section for engineers: the trace hash and the command that reproduces the run. */
 import { exactSeconds } from '../../../i18n/format.ts';
-import type { ShareMessages } from '../../../i18n/load-share.ts';
+import type { ShareMessages } from '../../../i18n/share/en.ts';
 import { useApp } from '../../base/context.ts';
 import { HashAt } from '../hash-at.tsx';
 

@@ -2,7 +2,7 @@
 import { otherBranches } from '../../../store/run/branch-tree.ts';
 import type { ShareLinkOptions } from '../../../store/state/state.ts';
 import { EARLIER, TITLE_MAX } from '../../../store/persistence/sharing.ts';
-import type { ShareMessages } from '../../../i18n/load-share.ts';
+import type { ShareMessages } from '../../../i18n/share/en.ts';
 import { useApp, useShell } from '../../base/context.ts';
 
 export type ShareOptions = Required<ShareLinkOptions>;

@@ -1,6 +1,6 @@
 /** The share link, with ways to copy it, send it, show it as a QR code or embed it. */
 import { createElement, useState } from 'react';
-import type { ShareMessages } from '../../../i18n/load-share.ts';
+import type { ShareMessages } from '../../../i18n/share/en.ts';
 import { useMessages } from '../../base/context.ts';
 import { useLazy } from '../../base/lazy.ts';
 import type { Load } from '../../base/lazy.ts';

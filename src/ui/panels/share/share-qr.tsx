@@ -1,7 +1,7 @@
 /** Shows the link as a full-screen QR code, for an audience to scan from a projector. */
 import { useEffect, useMemo, useRef } from 'react';
 import { encode } from 'uqr';
-import type { ShareMessages } from '../../../i18n/load-share.ts';
+import type { ShareMessages } from '../../../i18n/share/en.ts';
 import { ToolIcon } from '../../base/icons/icons.tsx';
 import { isLocalOnly } from './page-address.ts';
 import type { PageAddress } from './page-address.ts';

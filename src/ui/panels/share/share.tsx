@@ -1,8 +1,8 @@
 /** The share panel: a link to the current moment, its options, and the export options. */
 import { useEffect, useState } from 'react';
 import { useShallow } from 'zustand/shallow';
-import { loadShare } from '../../../i18n/load-share.ts';
-import type { ShareMessages } from '../../../i18n/load-share.ts';
+import { loadShare } from '../../../i18n/catalogues.ts';
+import type { ShareMessages } from '../../../i18n/share/en.ts';
 import { ExportOptions } from '../export/export-options.tsx';
 import { PanelRow } from '../panel-row.tsx';
 import { useActions, useApp } from '../../base/context.ts';

@@ -2,8 +2,8 @@
 import { useId, useMemo } from 'react';
 import { slidersOf } from '../../../store/run/choices.ts';
 import type { Control } from '../../../store/run/choices.ts';
-import { loadControls } from '../../../i18n/load-controls.ts';
-import type { ControlMessages } from '../../../i18n/load-controls.ts';
+import { loadControls } from '../../../i18n/catalogues.ts';
+import type { ControlMessages } from '../../../i18n/controls/en.ts';
 import { compareOptions } from '../../base/compare-modes.ts';
 import { useShell } from '../../base/context.ts';
 import { choose, labelOf, textOf, useOptionInForce } from '../../base/controls.ts';

@@ -10,8 +10,7 @@ import {
   diagramStoreOf,
 } from '../../../store/jobs/diagram-store.ts';
 import type { DiagramStore, Diagram } from '../../../store/jobs/diagram-store.ts';
-import { loadInside } from '../../../i18n/load-inside.ts';
-import { loadSpaceTime } from '../../../i18n/load-space-time.ts';
+import { loadInside, loadSpaceTime } from '../../../i18n/catalogues.ts';
 import type { Language } from '../../../i18n/load.ts';
 import { focusOf } from '../../../store/run/focus.ts';
 import { placesOf } from '../../text/places.ts';

@@ -1,7 +1,7 @@
 /** Display names of endpoints, operations and versions for the space-time diagram's text. */
 import type { OperationRecord } from '../../../engine/index.ts';
 import { list } from '../../../i18n/format.ts';
-import type { SpaceTimeMessages } from '../../../i18n/load-space-time.ts';
+import type { SpaceTimeMessages } from '../../../i18n/space-time/en.ts';
 import { personName, placeName, shortPlaceName } from '../../../i18n/names.ts';
 import { operationName } from '../../text/parts.ts';
 import type { TextContext as Feed } from '../../text/parts.ts';

@@ -5,7 +5,7 @@
 import type { Mode } from '../../../engine/index.ts';
 import { mainServiceOf, currentMode, MODES } from '../../../store/run/main-service.ts';
 import { MODE_SWITCH_TEXT } from '../../../i18n/protocols/mode-switch.ts';
-import { loadFaultMessages } from '../../../i18n/load-faults.ts';
+import { loadFaultMessages } from '../../../i18n/catalogues.ts';
 import { ModeIcon } from '../../base/icons/icons.tsx';
 import { Panel } from '../../base/panel/panel.tsx';
 import { useActions, useApp, useShell, useMessages } from '../../base/context.ts';

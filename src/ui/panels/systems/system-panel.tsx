@@ -1,7 +1,7 @@
 /** The system on screen: its summary, what this run came to, its tries, and what is often said of it. */
 import type { Try } from '../../../engine/internal.ts';
-import { loadGallery } from '../../../i18n/load-gallery.ts';
-import type { GalleryMessages } from '../../../i18n/load-gallery.ts';
+import { loadGallery } from '../../../i18n/catalogues.ts';
+import type { GalleryMessages } from '../../../i18n/gallery/en.ts';
 import { useActions, useScreen, useShell, useMessages } from '../../base/context.ts';
 import { usePanelChunk } from '../../base/lazy.ts';
 import { Panel } from '../../base/panel/panel.tsx';

@@ -1,7 +1,7 @@
 /** Draws fault intervals as hatched bands on the timeline. */
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
-import type { TimeMessages } from '../../../i18n/load-time.ts';
+import type { TimeMessages } from '../../../i18n/timeline/en.ts';
 import { bandsOf } from '../charts/bands.ts';
 import type { Band } from '../charts/bands.ts';
 import { useApp } from '../../base/context.ts';

@@ -1,6 +1,6 @@
 /** Toast shown while the user views an earlier time, with a button that returns to the present. */
 import { useShallow } from 'zustand/shallow';
-import type { TimeMessages } from '../../../i18n/load-time.ts';
+import type { TimeMessages } from '../../../i18n/timeline/en.ts';
 import { useActions, useApp } from '../../base/context.ts';
 
 export function InThePast({ says: text }: { readonly says: TimeMessages }) {

@@ -1,6 +1,6 @@
 /** Shows the replicas as small tiles, each marked as in the write quorum, the read quorum, both or neither. */
 import type { QuorumReplica } from '../../../store/run/tunable.ts';
-import type { TunableMessages } from '../../../i18n/load-tunable.ts';
+import type { TunableMessages } from '../../../i18n/tunable/en.ts';
 import { placeName, shortPlaceName } from '../../../i18n/names.ts';
 import { useMessages } from '../../base/context.ts';
 import { Stepper } from './stepper.tsx';

@@ -9,7 +9,7 @@ import type {
 import type { ModeField } from '../../../store/run/tuning.ts';
 import type { Can } from '../../../i18n/grammar/en.ts';
 import type { Messages } from '../../../i18n/en.ts';
-import type { TunableMessages } from '../../../i18n/load-tunable.ts';
+import type { TunableMessages } from '../../../i18n/tunable/en.ts';
 import { list } from '../../../i18n/format.ts';
 import { cutName, groupName, nameOrId, placeName } from '../../../i18n/names.ts';
 

@@ -6,7 +6,7 @@ import { isVoted } from '../../../store/run/main-service.ts';
 import type { MouseEvent } from 'react';
 import type { QuorumAnalysis } from '../../../store/run/tunable.ts';
 import { pushRunEntry } from '../../../store/app/browser-history.ts';
-import { loadTunable } from '../../../i18n/load-tunable.ts';
+import { loadTunable } from '../../../i18n/catalogues.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { useActions, useApp, useMessages } from '../../base/context.ts';
 import { usePanelChunk } from '../../base/lazy.ts';

@@ -1,6 +1,6 @@
 /** React context for the quorum panel's messages, which are lazy-loaded with the panel. */
 import { createContext, useContext } from 'react';
-import type { TunableMessages } from '../../../i18n/load-tunable.ts';
+import type { TunableMessages } from '../../../i18n/tunable/en.ts';
 
 export const TunableWords = createContext<TunableMessages | null>(null);
 

@@ -2,7 +2,7 @@
 import { useMemo } from 'react';
 import type { OperationRecord } from '../../../engine/index.ts';
 import type { Messages } from '../../../i18n/en.ts';
-import type { ProofMessages } from '../../../i18n/load-proof.ts';
+import type { ProofMessages } from '../../../i18n/proof/en.ts';
 import { useApp, useMessages } from '../../base/context.ts';
 import { OutcomeMark } from '../../base/icons/icons.tsx';
 import { linkTerms } from '../../base/terms.tsx';

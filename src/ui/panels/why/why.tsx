@@ -12,8 +12,8 @@ import type {
 } from '../../../engine/index.ts';
 import { focusOf } from '../../../store/run/focus.ts';
 import { leadingViolation } from '../../../store/run/recounts.ts';
-import { loadProof } from '../../../i18n/load-proof.ts';
-import type { ProofMessages } from '../../../i18n/load-proof.ts';
+import { loadProof } from '../../../i18n/catalogues.ts';
+import type { ProofMessages } from '../../../i18n/proof/en.ts';
 import { useApp, useShell, useMessages } from '../../base/context.ts';
 import { usePanelChunk } from '../../base/lazy.ts';
 import { amountAsked, changeVerb } from '../../text/phone-text.ts';

@@ -1,7 +1,7 @@
 /** Dynamo's content for the model card: which features are simulated, and the settings in effect. */
 import type { DynamoConfig, ServiceModel } from '../../../engine/index.ts';
 import { count, duration } from '../../../i18n/format.ts';
-import type { InsideMessages } from '../../../i18n/load-inside.ts';
+import type { InsideMessages } from '../../../i18n/inspector/en/index.ts';
 import type { Fact } from '../../base/facts.tsx';
 import type { ProtocolUi, SimulatedFeatures } from '../protocol.ts';
 
