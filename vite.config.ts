@@ -2,6 +2,7 @@ import react from '@vitejs/plugin-react';
 import { defineConfig, mergeConfig } from 'vite';
 import type { ViteUserConfig } from 'vitest/config';
 import { contentPolicy, workerPolicy } from './src/build/content-policy.ts';
+import { customMedia } from './src/build/custom-media.ts';
 import { firstFramePlugin } from './src/build/first-frame.ts';
 import { FIRST_LOAD } from './src/build/first-load.ts';
 import { networkFile } from './src/build/network-file.ts';
@@ -10,6 +11,7 @@ import { oldBrowser } from './src/build/old-browser.ts';
 import { plainExports } from './src/build/plain-exports.ts';
 import { reactModules } from './src/build/react-modules.ts';
 import { SINGLE, singleConfig, singleFile } from './src/build/single-file.ts';
+import { BREAKPOINTS } from './src/ui/base/breakpoints.ts';
 
 /** Tests that mock modules and therefore need isolation from other test files. */
 const APART = [
@@ -21,6 +23,7 @@ const APART = [
 const config: ViteUserConfig = {
   base: './',
   plugins: [react(), reactModules(), firstFramePlugin(), oldBrowser(), plainExports()],
+  css: { postcss: { plugins: [customMedia(BREAKPOINTS)] } },
   worker: { format: 'es' },
   build: {
     target: 'es2023',

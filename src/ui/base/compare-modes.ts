@@ -5,9 +5,7 @@ import type { Control, Option } from '../../store/run/choices.ts';
 import { tuned } from '../../store/run/tuning.ts';
 import type { App } from '../../store/state/app.ts';
 import type { State, Switched } from '../../store/state/state.ts';
-
-/** Viewport size at which three maps fit side by side. */
-const WIDE = '(min-width: 56.25em) and (min-height: 37.5em)';
+import { BREAKPOINTS } from './breakpoints.ts';
 
 export const runUnder = (state: State, control: Control, option: Option): Switched =>
   tuned(state, ...changesTo(control, option, state), state.scenario.shown);
@@ -15,7 +13,7 @@ export const runUnder = (state: State, control: Control, option: Option): Switch
 export function compareOptions({ store, actions }: App, control: Control): void {
   const state = store.getState();
   const others = control.options.filter((option) => option !== optionInForce(control, state));
-  const capacity = matchMedia(WIDE).matches ? 2 : 1;
+  const capacity = matchMedia(BREAKPOINTS.wide).matches ? 2 : 1;
   actions.compare(others.slice(0, capacity).map((option) => runUnder(state, control, option)));
 }
 

@@ -5,9 +5,6 @@ import { WHOLE } from '../../render/view.ts';
 import type { MapViewTransform } from '../../render/view.ts';
 import type { Term } from '../../i18n/glossary/terms.ts';
 
-/** Media query that matches when a panel fits beside the map instead of covering it. */
-export const BESIDE_MAP = '(min-width: 56.25em) and (min-height: 37.5em)';
-
 /** The faults panel's selection: the open section, and the last replica and link chosen. */
 export interface FaultSelection {
   readonly part: 'copy' | 'cable' | 'pair' | 'weather' | 'phone' | 'message';

@@ -3,7 +3,7 @@ import { PAGES, PLAYGROUNDS, playgroundOf } from '../../../store/state/destinati
 import { isModeless } from '../../../store/state/panels.ts';
 import type { State } from '../../../store/state/state.ts';
 import { useActions, useApp, useMessages } from '../../base/context.ts';
-import { BESIDE_MAP } from '../../base/screen.ts';
+import { BREAKPOINTS } from '../../base/breakpoints.ts';
 import { NavigationLink } from './link.tsx';
 import { useDestination } from './use-destination.ts';
 
@@ -12,7 +12,7 @@ const hasMapSwitch = (state: State): boolean =>
   playgroundOf(state) !== null &&
   state.lock === 'none' &&
   state.lanes.length === 0 &&
-  (state.panel === null || (isModeless(state.panel) && matchMedia(BESIDE_MAP).matches));
+  (state.panel === null || (isModeless(state.panel) && matchMedia(BREAKPOINTS.wide).matches));
 
 export function Destinations() {
   const { navigation: text } = useMessages();

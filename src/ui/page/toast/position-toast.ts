@@ -1,4 +1,5 @@
 /** Positions a toast on a wide map so that it covers no text or controls. */
+import { BREAKPOINTS } from '../../base/breakpoints.ts';
 
 /** Step size of the search for a free position, in pixels. */
 const STEP = 8;
@@ -44,13 +45,11 @@ export function toastOffset(
   return best;
 }
 
-/** Matches the wide layout. On a phone the toast covers the caption instead, which has no controls. */
-const WIDE = '(width >= 56.25em) and (height >= 37.5em)';
-
 /** Moves the toast off any text or buttons on the map. */
 export function positionToast(toast: HTMLElement): void {
   toast.style.translate = '';
-  if (!matchMedia(WIDE).matches) {
+  // On a phone the toast covers the caption instead, which has no controls.
+  if (!matchMedia(BREAKPOINTS.wide).matches) {
     // Stay below a shared run's banner, which has a button, and below a lesson's caption.
     const minTop =
       document.querySelector('.lent, .lesson-said')?.getBoundingClientRect().bottom ?? 0;

@@ -1,0 +1,16 @@
+/**
+ * A PostCSS plugin that replaces `(--name)` in `@media` rules with the query of that name. Lightning CSS resolves
+ * `@custom-media` only within one stylesheet, and scripts could not read those definitions.
+ */
+export function customMedia(queries: Readonly<Record<string, string>>) {
+  const media = (rule: { params: string }): void => {
+    rule.params = rule.params.replaceAll(/\(--([\w-]+)\)/g, (use, name: string) => {
+      const query = queries[name];
+      if (query === undefined) throw new Error(`Unknown breakpoint ${use}`);
+      // `and` would bind to the last query of the list only.
+      if (query.includes(',') && rule.params !== use) throw new Error(`${use} must stand alone`);
+      return query;
+    });
+  };
+  return { postcssPlugin: 'custom-media', AtRule: { media } };
+}
