@@ -12,7 +12,8 @@ import { expect, test } from './steps/test.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-const dialog = (page: Page): Locator => page.getByRole('dialog', { name: says.title });
+const dialog = (page: Page): Locator =>
+  page.getByRole('dialog', { name: PANEL_LABELS['space-time'].en.title });
 const press = (page: Page, name: string): Promise<void> =>
   dialog(page).getByRole('button', { name, exact: true }).click();
 

@@ -46,7 +46,7 @@ export interface LostWrite {
   /** The version that replaced the lost write, if any. */
   readonly replacedBy: VersionId;
   readonly at: Micros;
-  readonly cause: 'concurrent-lww' | 'skew' | 'log-truncation' | 'mode-switch' | 'crash';
+  readonly cause: 'concurrent-lww' | 'skew' | 'mode-switch' | 'crash';
 }
 
 export interface Availability {

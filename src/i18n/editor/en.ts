@@ -254,12 +254,10 @@ export const en = {
   },
   noLevels: 'Raft always uses a majority quorum. What follows applies in the other modes.',
   quorums: {
-    usual: 'the mode’s default',
     strict: 'strict: only its own replicas',
     sloppy: 'sloppy: fallbacks count too',
   },
   repairs: {
-    usual: 'the mode’s default',
     off: 'off',
     async: 'async: after answering',
     blocking: 'blocking: before answering',

@@ -252,12 +252,10 @@ export const hiLatn: EditorMessages = {
   noLevels:
     'Raft hamesha majority quorum se chalta hai. Aage ki settings doosre modes par laagu hoti hain.',
   quorums: {
-    usual: 'mode ka default',
     strict: 'strict: sirf apne replicas',
     sloppy: 'sloppy: fallback bhi',
   },
   repairs: {
-    usual: 'mode ka default',
     off: 'band',
     async: 'async: jawab ke baad',
     blocking: 'blocking: jawab se pehle',

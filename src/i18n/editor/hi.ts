@@ -246,12 +246,10 @@ export const hi: EditorMessages = {
   },
   noLevels: 'Raft हमेशा majority quorum से चलता है। आगे की सेटिंग दूसरे mode पर लागू होती हैं।',
   quorums: {
-    usual: 'mode का डिफ़ॉल्ट',
     strict: 'strict: सिर्फ़ अपने replica',
     sloppy: 'sloppy: fallback भी',
   },
   repairs: {
-    usual: 'mode का डिफ़ॉल्ट',
     off: 'बंद',
     async: 'async: जवाब के बाद',
     blocking: 'blocking: जवाब से पहले',

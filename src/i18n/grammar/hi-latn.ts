@@ -27,7 +27,6 @@ export function seconds(micros: number, short?: 'sec'): string {
 /** Counts an English noun, which is plural from 2 on: "1 payment", "2 payments". */
 export const plural = (n: number, one: string, many = `${one}s`): string =>
   `${count(n)} ${n === 1 ? one : many}`;
-export const copiesOf = (n: number): string => plural(n, 'replica');
 
 const WHOSE = { anywhere: '', 'own-region': 'apne region ke ', 'every-region': 'har region ke ' };
 export const shareOf = ({ need, of, where }: QuorumShare): string =>

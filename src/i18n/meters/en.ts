@@ -73,8 +73,6 @@ const written = (it: ValueNounsEn) => ({
   apartNow: (p: { copies: number; of: number; records: number }) =>
     `${count(p.copies)} of ${plural(p.of, 'replica is', 'replicas are')} behind, on ${plural(p.records, 'key', 'keys')}.`,
   apartRow: (p: { record: string; places: string }) => `${p.record}: behind at ${p.places}`,
-  writes: (p: { record: string }) => `${it.many} of ${p.record}`,
-  and: 'and',
   list: (p: { items: readonly string[] }) => list(p.items, 'and'),
 
   healed: 'replicas agreeing again after the repair',

@@ -69,8 +69,6 @@ const written = (it: ValueNounsHi): MeterMessages => ({
   apartNow: (p) =>
     `${count(p.of)} mein se ${plural(p.copies, 'replica')} peeche, ${plural(p.records, 'key')} par.`,
   apartRow: (p) => `${p.record}: ${p.places} peeche`,
-  writes: (p) => `${p.record} ke ${it.many}`,
-  and: 'aur',
   list: (p) => list(p.items, 'aur'),
 
   healed: 'repair ke baad replicas ka phir ek jaisa hona',

@@ -63,8 +63,6 @@ const written = (it: ValueNounsHi): MeterMessages => ({
   apartNone: 'कोई नहीं: हर चालू replica के पास हर key का सबसे नया वर्ज़न है।',
   apartNow: (p) => `${count(p.of)} में से ${count(p.copies)} replica पीछे, ${count(p.records)} key पर।`,
   apartRow: (p) => `${p.record}: ${p.places} पीछे`,
-  writes: (p) => `${p.record} के ${it.many}`,
-  and: 'और',
   list: (p) => list(p.items, 'और'),
 
   healed: 'रिपेयर के बाद replica का फिर एक जैसा होना',

@@ -70,7 +70,6 @@ const written = (it: ValueNounsEn) => ({
   },
   /** Messages for the checks on CRDT data. `n` is how often a check was applied. */
   merged: {
-    notAsked: 'not checked',
     lead: 'This data is a CRDT, data that merges, so linearizability is not checked. Each replica answers from the writes it has received, and they merge later.',
     alike: (p: { n: number }) =>
       `Strong eventual consistency (replicas with the same writes show the same): ${p.n === 0 ? 'not put to the test yet.' : `held, ${p.n === 1 ? 'the one time' : `all ${count(p.n)} times`} two replicas could be compared.`}`,
@@ -263,8 +262,6 @@ const written = (it: ValueNounsEn) => ({
     overload: (p: { place: string }) =>
       `${p.place} was overloaded: its queue was full, so it refused this.`,
     mismatch: 'The value had changed in between.',
-    insufficient: (p: { left: number }) =>
-      `Only ${it.sum(p.left)} ${it === money || p.left === 1 ? 'was' : 'were'} left.`,
     unsupported: 'This system does not support that operation.',
     switched: 'The mode was changed before an answer came.',
     returned: 'The other side did not answer in time. Nobody paid; what was taken comes back.',

@@ -34,7 +34,6 @@ const written = (it: ValueNounsHi): ProofMessages => {
       none: 'Abhi kisi ko jawab nahi mila, toh jaanchne ko kuch nahi.',
     },
     merged: {
-      notAsked: 'jaancha nahi jaata',
       lead: 'Yeh data CRDT hai, yaani merge hone wala data, isliye linearizability nahi jaanchi jaati. Har replica un writes se jawab deta hai jo usko mile hain; baad mein sab merge ho jaate hain.',
       alike: (p) =>
         `Strong eventual consistency (jin replicas ko wahi writes mile, woh wahi dikhate hain): ${p.n === 0 ? 'abhi jaanchi nahi gayi.' : `${count(p.n)} baar jaanchi, ab tak sahi.`}`,
@@ -200,7 +199,6 @@ const written = (it: ValueNounsHi): ProofMessages => {
         `${duration(p.after)} mein quorum se jawab nahi aaya, isliye kuch likha nahi gaya.`,
       overload: (p) => `${p.place} par overload tha: queue bhari thi, isliye usne mana kar diya.`,
       mismatch: 'Beech mein value badal gayi thi.',
-      insufficient: (p) => `Sirf ${it === money ? it.left(p.left) : it.sum(p.left)}.`,
       unsupported: 'Is system mein yeh operation nahi hota.',
       switched: 'Jawab aane se pehle mode badal diya gaya.',
       returned:

@@ -31,7 +31,6 @@ const written = (it: ValueNounsHi): ProofMessages => {
       none: 'अभी किसी को जवाब नहीं मिला, तो जाँचने को कुछ नहीं।',
     },
     merged: {
-      notAsked: 'जाँचा नहीं जाता',
       lead: 'यह डेटा CRDT है, यानी मर्ज होने वाला डेटा, इसलिए linearizability नहीं जाँची जाती। हर replica उन write से जवाब देता है जो उसे मिले हैं; बाद में सब मर्ज हो जाते हैं।',
       alike: (p) =>
         `Strong eventual consistency (जिन replica को वही write मिले, वे वही दिखाते हैं): ${p.n === 0 ? 'अभी जाँची नहीं गई।' : `${count(p.n)} बार जाँची, अब तक सही।`}`,
@@ -188,7 +187,6 @@ const written = (it: ValueNounsHi): ProofMessages => {
       gaveUp: (p) => `${duration(p.after)} में quorum से जवाब नहीं आया, इसलिए कुछ लिखा नहीं गया।`,
       overload: (p) => `${p.place} पर overload था: queue भरी थी, इसलिए उसने मना कर दिया।`,
       mismatch: 'बीच में वैल्यू बदल गई थी।',
-      insufficient: (p) => `सिर्फ़ ${it === money ? it.left(p.left) : it.sum(p.left)}।`,
       unsupported: 'इस सिस्टम में यह ऑपरेशन नहीं होता।',
       switched: 'जवाब आने से पहले mode बदल दिया गया।',
       returned: 'दूसरी तरफ़ से समय पर जवाब नहीं आया। पेमेंट नहीं हुआ; जो कटा था, वह लौट आता है।',

@@ -22,7 +22,6 @@ interface At {
 }
 
 const written = (it: ValueNounsEn) => ({
-  title: 'Space-time diagram',
   means:
     'Time runs to the right. Each slanted line is a message: press one to see why it was sent.',
   label: 'Space-time diagram',

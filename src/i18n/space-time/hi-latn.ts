@@ -6,7 +6,6 @@ import type { ValueKind } from '../datatypes/record.ts';
 import type { ValueNounsHi } from '../datatypes/hi.ts';
 
 const written = (it: ValueNounsHi): SpaceTimeMessages => ({
-  title: 'Space-time diagram',
   means:
     'Time daayein chalta hai. Har tirchhi line ek message hai: dabaiye, dikhega kyun bheja gaya.',
   label: 'Space-time diagram',

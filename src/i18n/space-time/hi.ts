@@ -5,7 +5,6 @@ import type { ValueKind } from '../datatypes/record.ts';
 import type { ValueNounsHi } from '../datatypes/hi.ts';
 
 const written = (it: ValueNounsHi): SpaceTimeMessages => ({
-  title: 'Space-time diagram',
   means: 'समय दाईं ओर चलता है। हर तिरछी लाइन एक मैसेज है: दबाइए, दिखेगा क्यों भेजा गया।',
   label: 'Space-time diagram',
   farther: 'ज़्यादा समय दिखाइए',

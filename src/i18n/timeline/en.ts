@@ -10,7 +10,6 @@ export type FateWord = 'ok' | 'declined' | 'failed' | 'unknown' | 'lost' | 'open
 
 const written = (it: ValueNounsEn) => ({
   title: 'Timeline',
-  means: 'Looking changes nothing. Act in the past, and a new branch begins; the old one is kept.',
   /** The slider's accessible name and value text. */
   slider: 'Moment on screen',
   value: (p: { at: number; of: number }) => `${exactMoment(p.at)} of ${moment(p.of)}`,

@@ -7,8 +7,6 @@ import type { ValueNounsHi } from '../datatypes/hi.ts';
 
 const written = (it: ValueNounsHi): TimeMessages => ({
   title: 'Timeline',
-  means:
-    'Dekhne se kuch nahi badalta. Agar peeche jaakar kuch karenge, toh nayi branch shuru hogi; purani bachi rahegi.',
   slider: 'Screen par kaun sa pal',
   value: (p) => `${moment(p.of)} mein se ${exactMoment(p.at)}`,
   returnTo: (p) => `${exactMoment(p.at)} par lautiye`,

@@ -6,7 +6,6 @@ import type { ValueNounsHi } from '../datatypes/hi.ts';
 
 const written = (it: ValueNounsHi): TimeMessages => ({
   title: 'टाइमलाइन',
-  means: 'देखने से कुछ नहीं बदलता। अगर पीछे जाकर कुछ करेंगे, तो नई branch शुरू होगी; पुरानी बची रहेगी।',
   slider: 'स्क्रीन पर कौन-सा पल',
   value: (p) => `${moment(p.of)} में से ${exactMoment(p.at)}`,
   returnTo: (p) => `${exactMoment(p.at)} पर लौटिए`,

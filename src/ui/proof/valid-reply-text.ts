@@ -1,7 +1,7 @@
 /** Says which reply would have kept the history linearizable. Returns null unless that is certain. */
 import type { FoundViolation, OperationRecord } from '../../engine/index.ts';
 import type { ProofMessages } from '../../i18n/proof/en.ts';
-import { clientName } from '../text/evidence.ts';
+import { clientName, dataOf } from '../text/evidence.ts';
 import type { EvidenceContext } from '../text/evidence.ts';
 
 export function validReplyText(
@@ -14,7 +14,7 @@ export function validReplyText(
   const b = clientName(evidence, blamed);
   if (violation.kind === 'fork') return text.fineIfNo({ b });
   const fine = validVersion(evidence.operations, violation);
-  const rupees = fine && reportedValue(evidence.operations, fine);
+  const rupees = fine && dataOf(evidence, fine.id);
   return rupees === null ? null : text.fineIf({ b, told: rupees });
 }
 
@@ -43,14 +43,4 @@ export function validVersion(
     if (next.length > 1) return null;
     newest = next[0]!;
   }
-}
-
-/** Returns a version's value in rupees as reported in some reply, never as requested. Null if none reported it. */
-function reportedValue(
-  operations: EvidenceContext['operations'],
-  writer: OperationRecord,
-): number | null {
-  if (writer.outcome === 'ok' && writer.data !== undefined) return writer.data;
-  for (const { seen } of operations.values()) if (seen?.id === writer.id) return seen.data;
-  return null;
 }

@@ -61,7 +61,7 @@ export function clientName(
 }
 
 /** Returns a version's value in rupees as reported in some reply, never as requested. Null if none reported it. */
-function dataOf({ operations }: EvidenceContext, version: number): number | null {
+export function dataOf({ operations }: EvidenceContext, version: number): number | null {
   const writer = operations.get(version);
   if (writer?.outcome === 'ok' && writer.data !== undefined) return writer.data;
   for (const { seen } of operations.values()) if (seen?.id === version) return seen.data;

@@ -81,7 +81,7 @@ function findDefects(): string[] {
 
   /** True if `cover` may legitimately cover `one`: it is a dialog, a menu or a sticky element. */
   const isAbove = (cover: Element, one: Element): boolean => {
-    const opened = cover.closest('dialog, .end-card, .veil, [data-many], .rule-choices');
+    const opened = cover.closest('dialog, .end-card, .veil, [data-many]');
     if (opened && !opened.contains(one)) return true;
     // The shared-link banner overlays the bar; on a scrollable page, content can be scrolled clear of both.
     if (cover.closest('.lent-sent') && stage.scrollHeight > stage.clientHeight + 1) return true;

@@ -7,7 +7,6 @@ export const inspector = {
   which: 'Replica',
   down: (p: { place: string; records: number }) =>
     `${p.place} is down. Its memory is gone; its disk keeps ${count(p.records)} ${p.records === 1 ? 'record' : 'records'}.`,
-  yes: 'yes',
   state: 'Raft state',
   lead: (p: { role: string; term: number }) => `${p.role} in term ${p.term}.`,
   roles: {
@@ -58,7 +57,6 @@ export const inspector = {
   noHints: 'None: no write is waiting for hinted handoff.',
   keptFor: 'For',
   since: 'Since',
-  alive: 'Failure detector',
   believes: { alive: 'alive', down: 'down' },
   compare: 'Is it in sync with the other replicas?',
   compareMeans: 'The root of its Merkle tree against theirs, over the keys that both store.',

@@ -10,8 +10,6 @@ export const modelCard = {
   follows: 'Sources',
   leftOut: 'Left out or simplified',
   timeOuts: 'Timeouts and settings in force',
-  setting: 'Setting',
-  now: 'Now',
   raft: {
     follows:
       'Ongaro and Ousterhout, “In Search of an Understandable Consensus Algorithm” (2014), cited as §; Ongaro’s dissertation (2014) for what the paper leaves open.',
@@ -136,7 +134,6 @@ export const modelCard = {
       stamps: { coordinator: 'the coordinator’s', client: 'the client’s' },
     },
   },
-  network: 'Network, disks and clients',
   india:
     'Round trips are assumed: Mumbai-Delhi 40, Mumbai-Bengaluru 50, Delhi-Bengaluru 45 ms. Within a city about 2.4 ms, as measured within one cloud region. Indore-Mumbai is modelled. Cables are modelled routes, not real cable maps.',
   networkLeftOut: 'Left out everywhere',

@@ -9,7 +9,6 @@ export const inspector: InspectorWords = {
   which: 'Replica',
   down: (p) =>
     `${p.place} band hai. Memory mit gayi; disk par bacha hai: ${plural(p.records, 'record')}.`,
-  yes: 'haan',
   state: 'Raft state',
   lead: (p) => `Term ${p.term} mein ${p.role}.`,
   roles: {
@@ -59,7 +58,6 @@ export const inspector: InspectorWords = {
   noHints: 'Koi nahi: kisi write ka hinted handoff baaki nahi hai.',
   keptFor: 'Kiske liye',
   since: 'Kab se',
-  alive: 'Failure detector',
   believes: { alive: 'chalu', down: 'band' },
   compare: 'Kya baaki replicas ke paas bhi yahi data hai?',
   compareMeans:

@@ -10,8 +10,6 @@ export const modelCard: ModelCardWords = {
   follows: 'Sources',
   leftOut: 'Kya chhoda ya saral kiya',
   timeOuts: 'Abhi ke timeouts aur settings',
-  setting: 'Setting',
-  now: 'Abhi',
   raft: {
     follows:
       'Ongaro aur Ousterhout, “In Search of an Understandable Consensus Algorithm” (2014); § isi paper ke sections hain. Jo paper nahi batata, woh Ongaro ki dissertation (2014) se liya hai.',
@@ -139,7 +137,6 @@ export const modelCard: ModelCardWords = {
       stamps: { coordinator: 'coordinator ki', client: 'client ki' },
     },
   },
-  network: 'Network, disk aur clients',
   india:
     'Round trips maane hue hain: Mumbai-Delhi 40, Mumbai-Bengaluru 50, Delhi-Bengaluru 45 ms. Sheher ke andar kareeb 2.4 ms, jaisa ek cloud region mein naapa gaya. Indore-Mumbai modelled hai. Cables ke raaste modelled hain, asli cable map nahi.',
   networkLeftOut: 'Har jagah chhoda hua',

@@ -6,7 +6,6 @@ export const inspector: InspectorWords = {
   means: (p) => `${fineMoment(p.at)} पर इस replica का local state। कोई और replica इसे नहीं देख सकता।`,
   which: 'Replica',
   down: (p) => `${p.place} बंद है। मेमोरी मिट गई; डिस्क पर बचे रिकॉर्ड: ${count(p.records)}।`,
-  yes: 'हाँ',
   state: 'Raft state',
   lead: (p) => `Term ${p.term} में ${p.role}।`,
   roles: {
@@ -56,7 +55,6 @@ export const inspector: InspectorWords = {
   noHints: 'कोई नहीं: किसी write का hinted handoff बाक़ी नहीं है।',
   keptFor: 'किसके लिए',
   since: 'कब से',
-  alive: 'Failure detector',
   believes: { alive: 'चालू', down: 'बंद' },
   compare: 'क्या बाक़ी replica के पास भी यही डेटा है?',
   compareMeans: 'जो key दोनों रखते हैं, उन पर इसके और उनके Merkle tree की root मिलाई जाती है।',

@@ -10,8 +10,6 @@ export const modelCard: ModelCardWords = {
   follows: 'स्रोत',
   leftOut: 'क्या छोड़ा या सरल किया',
   timeOuts: 'अभी के timeout और सेटिंग',
-  setting: 'सेटिंग',
-  now: 'अभी',
   raft: {
     follows:
       'Ongaro और Ousterhout, “In Search of an Understandable Consensus Algorithm” (2014); § इसी पेपर के सेक्शन हैं। जो पेपर नहीं बताता, वह Ongaro की dissertation (2014) से लिया है।',
@@ -131,7 +129,6 @@ export const modelCard: ModelCardWords = {
       stamps: { coordinator: 'coordinator की', client: 'क्लाइंट की' },
     },
   },
-  network: 'नेटवर्क, डिस्क और क्लाइंट',
   india:
     'राउंड ट्रिप माने हुए हैं: मुंबई-दिल्ली 40, मुंबई-बेंगलुरु 50, दिल्ली-बेंगलुरु 45 ms। शहर के अंदर क़रीब 2.4 ms, जैसा एक क्लाउड रीजन में नापा गया। इंदौर-मुंबई मॉडल किया हुआ है। केबल के रास्ते मॉडल किए हुए हैं, असली केबल मैप नहीं।',
   networkLeftOut: 'हर जगह छोड़ा हुआ',

@@ -3,7 +3,6 @@ import type { lostCause as english } from './en.ts';
 export const lostCause: typeof english = {
   'concurrent-lww': 'Last write wins (LWW): purane timestamp wala write hata diya jaata hai.',
   skew: 'Clock skew: jis write ki ghadi aage thi, woh jeet gaya.',
-  'log-truncation': 'Naye leader ne iski log entry overwrite kar di.',
   'mode-switch': 'Mode tab badla gaya jab replicas ka data alag-alag tha.',
   crash: 'Yeh sirf ek replica ke paas tha, aur woh crash ho gaya.',
 };

@@ -3,7 +3,6 @@ import type { lostCause as english } from './en.ts';
 export const lostCause: typeof english = {
   'concurrent-lww': 'Last write wins (LWW): पुराने timestamp वाला write हटा दिया जाता है।',
   skew: 'Clock skew: जिस write की घड़ी आगे थी, वह जीत गया।',
-  'log-truncation': 'नए leader ने इसकी log entry हटाकर अपनी लिख दी।',
   'mode-switch': 'Mode तब बदला गया जब replica का डेटा अलग-अलग था।',
   crash: 'यह सिर्फ़ एक replica के पास था, और वह क्रैश हो गया।',
 };

@@ -72,7 +72,6 @@ export const en = {
       ].join(' '),
     cutRerouted: (p: { cables: number }) =>
       `${cablesCut(p.cables)}. Messages go round; nobody is cut off.`,
-    repaired: 'All cables are repaired.',
     someCut: 'The network',
   },
   tunable: {

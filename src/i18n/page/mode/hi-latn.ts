@@ -57,7 +57,6 @@ export const hiLatn: ModeMessages = {
       ].join(' '),
     cutRerouted: (p) =>
       `${cablesCut(p.cables)}. Messages ghoom kar jaate hain; sab ab bhi jude hain.`,
-    repaired: 'Sab cables repair ho gayi.',
     someCut: 'Network',
   },
   tunable: {

@@ -52,7 +52,6 @@ export const hi: ModeMessages = {
         ...p.groups.map((g) => `${list(g.places, 'और')}: ${g.of} में से ${g.copies} replica।`),
       ].join(' '),
     cutRerouted: (p) => `${cablesCut(p.cables)}। मैसेज घूमकर जाते हैं; सब अब भी जुड़े हैं।`,
-    repaired: 'सब केबल रिपेयर हो गईं।',
     someCut: NETWORK,
   },
   tunable: {

@@ -66,7 +66,6 @@ export const en = {
     back: 'Back',
     dismiss: 'Dismiss',
     giveUp: 'Cancel',
-    show: 'Show',
   },
   doors: {
     room: 'Show it to a room',

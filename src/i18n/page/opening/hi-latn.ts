@@ -62,7 +62,6 @@ export const hiLatn: OpeningMessages = {
     back: 'Wapas',
     dismiss: 'Hata dijiye',
     giveUp: 'Cancel',
-    show: 'Dikhaiye',
   },
   doors: {
     room: 'Projector par dikhaiye',

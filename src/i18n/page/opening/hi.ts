@@ -61,7 +61,6 @@ export const hi: OpeningMessages = {
     back: 'वापस',
     dismiss: 'हटाइए',
     giveUp: 'कैंसल',
-    show: 'दिखाइए',
   },
   doors: {
     room: 'प्रोजेक्टर पर दिखाइए',

@@ -196,7 +196,6 @@ export const en = {
     request: (p: { amount: number }) => `pay ${rupees(p.amount)}`,
     check: 'how much?',
     answer: (p: { amount: number }) => rupees(p.amount),
-    yes: 'yes',
   },
 };
 

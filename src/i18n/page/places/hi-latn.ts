@@ -175,6 +175,5 @@ export const hiLatn: PlaceMessages = {
     request: (p) => `pay ${rupees(p.amount)}`,
     check: 'balance?',
     answer: (p) => rupees(p.amount),
-    yes: 'haan',
   },
 };

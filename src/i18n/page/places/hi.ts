@@ -174,6 +174,5 @@ export const hi: PlaceMessages = {
     request: (p) => `${rupees(p.amount)} का पेमेंट`,
     check: 'बैलेंस?',
     answer: (p) => rupees(p.amount),
-    yes: 'हाँ',
   },
 };

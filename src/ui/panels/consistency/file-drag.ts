@@ -4,13 +4,16 @@ import { openDroppedFile } from '../../../store/jobs/history-check.ts';
 
 const { dataset } = document.documentElement;
 
+/** A null `relatedTarget` means that the drag left the window or was cancelled. */
+function hideHintOnLeave({ relatedTarget }: DragEvent): void {
+  if (relatedTarget === null) delete dataset['dropping'];
+}
+
 export async function handleFileDrag(app: App, file: File | undefined): Promise<void> {
   if (!file) {
     dataset['dropping'] = '';
-    // A null `relatedTarget` means that the drag left the window or was cancelled.
-    addEventListener('dragleave', ({ relatedTarget }) => {
-      if (relatedTarget === null) delete dataset['dropping'];
-    });
+    // Adding the same listener again has no effect.
+    addEventListener('dragleave', hideHintOnLeave);
     return;
   }
   delete dataset['dropping'];
