@@ -1,4 +1,4 @@
-import { useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { useEffect, useRef } from 'react';
 import type { KeyboardEvent, RefObject } from 'react';
 import { beside } from '../../render/beside.ts';
 import { pointOnCable } from '../../render/cable-curve.ts';
@@ -6,6 +6,7 @@ import { squareAround } from '../../render/geometry.ts';
 import type { Point, Rect } from '../../render/geometry.ts';
 import type { MapLayout } from '../../render/layout.ts';
 import { shownPlace } from '../../render/zoomed.ts';
+import { useMeasured } from '../base/use-measured.ts';
 
 /** The action offered for a selected map element. With `more`, it is the first item of a menu. */
 export interface MapAction {
@@ -62,21 +63,13 @@ export function PickedButton({
   );
 }
 
+const outerSize = (menu: HTMLElement) => ({ width: menu.offsetWidth, height: menu.offsetHeight });
+
 /** Positions the menu's centre so that the whole menu is inside the map. */
 function useMenuPosition(layout: MapLayout, at: Point | Rect) {
   const menu = useRef<HTMLFieldSetElement>(null);
-  const [size, setSize] = useState({ width: 0, height: 0 });
-  useLayoutEffect(() => {
-    const { current } = menu;
-    if (!current) return undefined;
-    const measure = (): void =>
-      setSize({ width: current.offsetWidth, height: current.offsetHeight });
-    measure();
-    // The menu grows when its remaining actions have been lazy-loaded.
-    const observer = new ResizeObserver(measure);
-    observer.observe(current);
-    return () => observer.disconnect();
-  }, []);
+  // The menu grows when its remaining actions have been lazy-loaded.
+  const size = useMeasured(menu, outerSize, { width: 0, height: 0 });
   const within = (middle: number, long: number, room: number): number => {
     const half = long / 2 + MARGIN;
     return half * 2 > room ? room / 2 : Math.min(room - half, Math.max(half, middle));

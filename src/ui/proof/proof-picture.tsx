@@ -2,11 +2,11 @@
  * Draws a proof: clients over time, and the two contradictory orders. Order 1 runs down the right side, solid and
  * numbered in a circle; order 2 runs up the left, dashed and numbered in a square.
  */
-import { useLayoutEffect, useRef, useState } from 'react';
-import type { RefObject } from 'react';
+import { useRef } from 'react';
 import { layOutProof } from '../../render/proof-layout.ts';
 import type { PlacedArrow, PlacedBar, ProofLayout } from '../../render/proof-layout.ts';
 import type { ProofDiagramModel, PictureBar } from './picture.ts';
+import { useMeasured, widthAndFontSize } from '../base/use-measured.ts';
 import './proof.css';
 
 /** `label` is the figure's accessible name. */
@@ -18,7 +18,7 @@ export function ProofPicture({
   readonly label: string;
 }) {
   const place = useRef<HTMLDivElement>(null);
-  const { width, letter } = useFigureSize(place);
+  const { width, letter } = useMeasured(place, widthAndFontSize, PHONE);
   const layout = layOutProof(picture, width, letter);
   return (
     <figure className="proof-figure" aria-label={label}>
@@ -61,27 +61,6 @@ interface FigureSize {
 }
 
 const PHONE: FigureSize = { width: 328, letter: 13 };
-
-function useFigureSize(place: RefObject<HTMLElement | null>): FigureSize {
-  const [size, setSize] = useState(PHONE);
-  useLayoutEffect(() => {
-    const element = place.current;
-    if (!element) return undefined;
-    const measure = (): void => {
-      const width = Math.floor(element.clientWidth);
-      const letter = Number.parseFloat(getComputedStyle(element).fontSize);
-      if (width < 1 || !Number.isFinite(letter)) return;
-      setSize((before) =>
-        before.width === width && before.letter === letter ? before : { width, letter },
-      );
-    };
-    measure();
-    const observer = new ResizeObserver(measure);
-    observer.observe(element);
-    return () => observer.disconnect();
-  }, [place]);
-  return size;
-}
 
 interface Part {
   readonly layout: ProofLayout;

@@ -1,5 +1,5 @@
 /** The interactive space-time diagram: handles gestures, keyboard selection and following the run. */
-import { useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { useLayoutEffect, useMemo, useRef } from 'react';
 import type { RefObject } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { shownUntil } from '../../../store/jobs/diagram-store.ts';
@@ -29,6 +29,7 @@ import type { FaultStrip } from './diagram-svg.tsx';
 import type { DiagramTextContext } from './text-context.ts';
 import { useGestures } from './use-gestures.ts';
 import { zoomDiagramWindow } from './zoom.ts';
+import { useMeasured, widthAndFontSize } from '../../base/use-measured.ts';
 
 /** Fault kinds drawn as strips at the top, because they belong to no row or gap between rows. */
 const ON_TOP = ['blocked', 'held', 'storm', 'slow', 'skew'] as const;
@@ -46,7 +47,7 @@ export function DiagramViewport(props: {
   const { tongue: context, weave: diagramStore, woven: diagram } = props;
   const { says: text } = context;
   const place = useRef<HTMLDivElement>(null);
-  const size = useDiagramSize(place, props.wide);
+  const size = useMeasured(place, props.wide ? measureEnlarged : measureDiagram, PHONE);
   const [run, violations] = useApp(useShallow((state) => [state.run, state.slice.violations]));
   // Clamp the playhead to the diagram's end, which counts as the current time during playback.
   const playhead = useApp((state) =>
@@ -162,29 +163,11 @@ const PHONE: DiagramSize = { width: 340, height: 0, letter: 13 };
 /** Height of the enlarged diagram, as a fraction of the window height. */
 const ENLARGED_HEIGHT = 0.6;
 
-function useDiagramSize(place: RefObject<HTMLElement | null>, wide: boolean): DiagramSize {
-  const [size, setRoom] = useState(PHONE);
-  useLayoutEffect(() => {
-    const element = place.current;
-    if (!element) return undefined;
-    const measure = (): void => {
-      const width = Math.floor(element.clientWidth);
-      const letter = Number.parseFloat(getComputedStyle(element).fontSize);
-      if (width < 1 || !Number.isFinite(letter)) return;
-      const height = wide ? Math.floor(window.innerHeight * ENLARGED_HEIGHT) : 0;
-      setRoom((before) =>
-        before.width === width && before.letter === letter && before.height === height
-          ? before
-          : { width, height, letter },
-      );
-    };
-    measure();
-    const observer = new ResizeObserver(measure);
-    observer.observe(element);
-    return () => observer.disconnect();
-  }, [place, wide]);
-  return size;
+function measureDiagram(element: HTMLElement, heightShare = 0): DiagramSize | null {
+  const size = widthAndFontSize(element);
+  return size && { ...size, height: Math.floor(window.innerHeight * heightShare) };
 }
+const measureEnlarged = (element: HTMLElement) => measureDiagram(element, ENLARGED_HEIGHT);
 
 /** Duration of the scroll animation between diagram updates, which arrive five times a second. */
 const GLIDE_MS = 200;

@@ -1,0 +1,35 @@
+import { useLayoutEffect, useState } from 'react';
+import type { RefObject } from 'react';
+import { shallow } from 'zustand/shallow';
+
+/**
+ * Measures an element before the first paint and whenever it resizes. `measure` must be stable; it returns null
+ * to keep the previous result, as for a hidden element.
+ */
+export function useMeasured<Size>(
+  ref: RefObject<HTMLElement | null>,
+  measure: (element: HTMLElement) => Size | null,
+  initial: Size,
+): Size {
+  const [size, setSize] = useState(initial);
+  useLayoutEffect(() => {
+    const element = ref.current;
+    if (!element) return undefined;
+    const update = (): void => {
+      const next = measure(element);
+      if (next) setSize((before) => (shallow(before, next) ? before : next));
+    };
+    update();
+    const observer = new ResizeObserver(update);
+    observer.observe(element);
+    return () => observer.disconnect();
+  }, [ref, measure]);
+  return size;
+}
+
+/** An element's width and font size (`letter`), in pixels. */
+export function widthAndFontSize(element: HTMLElement) {
+  const width = Math.floor(element.clientWidth);
+  const letter = Number.parseFloat(getComputedStyle(element).fontSize);
+  return width < 1 || !Number.isFinite(letter) ? null : { width, letter };
+}
