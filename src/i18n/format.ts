@@ -9,6 +9,10 @@ export function count(value: number): string {
   return grouped.format(value);
 }
 
+/** A count with its noun. Only 1 is singular, also in Hindi, where `Intl.PluralRules` would include 0. */
+export const plural = (n: number, one: string, many = `${one}s`): string =>
+  `${count(n)} ${n === 1 ? one : many}`;
+
 /** Whole rupees, e.g. ₹1,00,000. */
 export function rupees(value: number): string {
   return value < 0 ? `-₹${grouped.format(-value)}` : `₹${grouped.format(value)}`;

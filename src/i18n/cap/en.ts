@@ -1,6 +1,5 @@
 /** Messages that explain C, A and P. */
-import { count, list } from '../format.ts';
-import { plural } from '../grammar/en.ts';
+import { count, list, plural } from '../format.ts';
 
 export const en = {
   title: 'What C, A and P mean',
@@ -29,7 +28,7 @@ export const en = {
       ? 'yes, the one answer is consistent.'
       : `yes, one order explains all ${count(p.of)} answers.`,
   contradict: (p: { bad: number; of: number }) =>
-    `no, ${count(p.bad)} ${p.bad === 1 ? 'violation' : 'violations'} in ${count(p.of)} answers.`,
+    `no, ${plural(p.bad, 'violation')} in ${count(p.of)} answers.`,
   notAsked: 'no requests yet.',
   answered: (p: { of: number }) => `yes, ${plural(p.of, 'request', 'requests')}, each answered.`,
   unanswered: (p: { n: number; of: number }) =>

@@ -1,4 +1,4 @@
-import { count, list } from '../format.ts';
+import { count, list, plural } from '../format.ts';
 import type { CapMessages } from './en.ts';
 
 export const hiLatn: CapMessages = {
@@ -22,8 +22,7 @@ export const hiLatn: CapMessages = {
   noAnswers: 'abhi koi jawab nahi.',
   notKnown: 'abhi pata nahi.',
   fits: (p) => `haan, sabke jawab mel khaate hain (${count(p.of)}).`,
-  contradict: (p) =>
-    `nahi, ${count(p.of)} jawabon mein ${count(p.bad)} ${p.bad === 1 ? 'violation' : 'violations'}.`,
+  contradict: (p) => `nahi, ${count(p.of)} jawabon mein ${plural(p.bad, 'violation')}.`,
   notAsked: 'abhi koi request nahi aayi.',
   answered: (p) => `haan, har request ka jawab mila (${count(p.of)}).`,
   unanswered: (p) => `nahi, ${count(p.of)} mein se ${count(p.n)} request ka jawab nahi mila.`,

@@ -1,4 +1,4 @@
-import { count, list } from '../format.ts';
+import { count, list, plural } from '../format.ts';
 import type { CapMessages } from './en.ts';
 
 export const hi: CapMessages = {
@@ -22,8 +22,7 @@ export const hi: CapMessages = {
   noAnswers: 'अभी कोई जवाब नहीं।',
   notKnown: 'अभी पता नहीं।',
   fits: (p) => `हाँ, सबके जवाब मेल खाते हैं (${count(p.of)})।`,
-  contradict: (p) =>
-    `नहीं, ${count(p.of)} जवाबों में ${count(p.bad)} ${p.bad === 1 ? 'violation' : 'violations'}।`,
+  contradict: (p) => `नहीं, ${count(p.of)} जवाबों में ${plural(p.bad, 'violation')}।`,
   notAsked: 'अभी कोई रिक्वेस्ट नहीं आई।',
   answered: (p) => `हाँ, हर रिक्वेस्ट का जवाब मिला (${count(p.of)})।`,
   unanswered: (p) => `नहीं, ${count(p.of)} में से ${count(p.n)} रिक्वेस्ट का जवाब नहीं मिला।`,

@@ -1,8 +1,5 @@
 /** Messages for the service time and overload panel. */
-import { count } from '../format.ts';
-
-const plural = (n: number, one: string, many: string): string =>
-  `${count(n)} ${n === 1 ? one : many}`;
+import { count, plural } from '../format.ts';
 
 export const en = {
   crowd: {

@@ -1,5 +1,4 @@
-import { plural } from '../grammar/hi-latn.ts';
-import { count } from '../format.ts';
+import { count, plural } from '../format.ts';
 import type { CityMessages } from './en.ts';
 
 export const hiLatn: CityMessages = {

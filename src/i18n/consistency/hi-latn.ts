@@ -1,4 +1,4 @@
-import { count, exactMoment } from '../format.ts';
+import { count, exactMoment, plural } from '../format.ts';
 import type { JudgeMessages } from './en.ts';
 import { INVARIANT_TERMS, SHORT_TERMS, MODEL_TERMS, UNDER_CUT_TERMS } from './terms.ts';
 
@@ -34,7 +34,7 @@ export const hiLatn: JudgeMessages = {
     unknown: (p) => `Faisla nahi hua: ${count(p.n)}`,
     ok: (p) => `Jinke sab jawab ek order mein sahi baithte hain: ${count(p.n)}`,
   },
-  operations: (p) => `${p.model}, ${count(p.n)} ${p.n === 1 ? 'operation' : 'operations'}`,
+  operations: (p) => `${p.model}, ${plural(p.n, 'operation')}`,
   transactions: 'transactions',
   showMore: (p) => `${count(p.of)} mein se ${count(p.n)} aur dikhaiye`,
   firstOnly: (p) => `List mein sirf pehli ${count(p.n)} hain.`,
@@ -111,15 +111,14 @@ export const hiLatn: JudgeMessages = {
       'Yeh consistency models read aur write hone wali values ke liye hain, is history ke liye nahi.',
     untested: 'Ab tak kisi jawab se kisi model ki parakh nahi hui.',
     allHold: 'Ab tak har model nibha hai.',
-    broken: (p) =>
-      `${count(p.of)} mein se ${count(p.n)} ${p.n === 1 ? 'model' : 'models'} ka violation hua.`,
+    broken: (p) => `${count(p.of)} mein se ${plural(p.n, 'model')} ka violation hua.`,
     noneBroken: 'Ab tak kisi model ka violation nahi hua.',
     counts: (p) =>
       [
-        `${count(p.reads)} ${p.reads === 1 ? 'jawab' : 'jawabon'} par parkha.`,
+        `${plural(p.reads, 'jawab', 'jawabon')} par parkha.`,
         p.concurrent === 0
           ? 'Ek hi value par koi do operations saath nahi chale, yaani parakh aasaan thi.'
-          : `Operations ki ${count(p.concurrent)} ${p.concurrent === 1 ? 'jodi' : 'jodiyan'} saath-saath chali.`,
+          : `Operations ki ${plural(p.concurrent, 'jodi', 'jodiyan')} saath-saath chali.`,
         ...(p.pending === 0 ? [] : [`${count(p.pending)} pending.`]),
       ].join(' '),
     upTo: (p) => `${exactMoment(p.at)} tak.`,

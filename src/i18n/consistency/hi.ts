@@ -1,4 +1,4 @@
-import { count, exactMoment } from '../format.ts';
+import { count, exactMoment, plural } from '../format.ts';
 import type { JudgeMessages } from './en.ts';
 import { INVARIANT_TERMS, SHORT_TERMS, MODEL_TERMS, UNDER_CUT_TERMS } from './terms.ts';
 
@@ -112,7 +112,7 @@ export const hi: JudgeMessages = {
     noneBroken: 'अब तक किसी model का violation नहीं हुआ।',
     counts: (p) =>
       [
-        `${count(p.reads)} ${p.reads === 1 ? 'जवाब' : 'जवाबों'} पर परखा।`,
+        `${plural(p.reads, 'जवाब', 'जवाबों')} पर परखा।`,
         p.concurrent === 0
           ? 'एक ही वैल्यू पर कोई दो ऑपरेशन साथ नहीं चले, यानी परख आसान थी।'
           : `ऑपरेशन ${count(p.concurrent)} बार साथ-साथ चले।`,

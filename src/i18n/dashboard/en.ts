@@ -1,6 +1,5 @@
 /** Messages for the dashboard, also used by the side-by-side comparison. */
-import { plural } from '../grammar/en.ts';
-import { count } from '../format.ts';
+import { count, plural } from '../format.ts';
 
 export const en = {
   label: 'Live metrics',

@@ -1,5 +1,4 @@
-import { plural } from '../grammar/hi-latn.ts';
-import { count } from '../format.ts';
+import { count, plural } from '../format.ts';
 import type { DashboardMessages } from './en.ts';
 
 export const hiLatn: DashboardMessages = {

@@ -1,6 +1,5 @@
 /** English nouns and verbs for each kind of stored value. */
-import { plural } from '../grammar/en.ts';
-import { count, rupees } from '../format.ts';
+import { count, rupees, plural } from '../format.ts';
 import type { ByChange, ValueNouns, ValueKind } from './record.ts';
 
 export interface ValueNounsEn extends ValueNouns {

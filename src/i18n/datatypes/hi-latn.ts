@@ -1,6 +1,5 @@
 /** Hinglish nouns for each kind of stored value. All nouns for changes are masculine, so one sentence form fits all. */
-import { plural } from '../grammar/hi-latn.ts';
-import { count, rupees } from '../format.ts';
+import { count, rupees, plural } from '../format.ts';
 import type { ValueNounsHi } from './hi.ts';
 import type { ValueNouns, ValueKind } from './record.ts';
 

@@ -1,5 +1,5 @@
 /** Hindi nouns for each kind of stored value. All nouns for changes are masculine, so one sentence form fits all. */
-import { count, rupees } from '../format.ts';
+import { count, rupees, plural } from '../format.ts';
 import type { ByChange, ValueNouns, ValueKind } from './record.ts';
 
 /** Used for both Hindi and Hinglish. */
@@ -87,19 +87,19 @@ export const valueNouns: Readonly<Record<ValueKind, ValueNounsHi>> = {
   board: announced(count),
   likes: other((n) => `${count(n)} लाइक`, ['लाइक', 'काउंटर', 'काउंट']),
   seats: other(
-    (n) => `${count(n)} ${n === 1 ? 'सीट' : 'सीटें'}`,
+    (n) => plural(n, 'सीट', 'सीटें'),
     ['टिकट', 'स्टॉक', 'स्टॉक'],
-    (n) => `${count(n)} ${n === 1 ? 'सीट' : 'सीटों'}`,
+    (n) => plural(n, 'सीट', 'सीटों'),
   ),
   count: other(count, ['write', 'काउंटर', 'काउंट']),
   list: other(
-    (n) => `${count(n)} ${n === 1 ? 'चीज़' : 'चीज़ें'}`,
+    (n) => plural(n, 'चीज़', 'चीज़ें'),
     ['write', 'लिस्ट', 'हाल'],
-    (n) => `${count(n)} ${n === 1 ? 'चीज़' : 'चीज़ों'}`,
+    (n) => plural(n, 'चीज़', 'चीज़ों'),
   ),
   text: other(
     (n) => `${count(n)} अक्षर`,
     ['write', 'पेज', 'हाल'],
-    (n) => `${count(n)} ${n === 1 ? 'अक्षर' : 'अक्षरों'}`,
+    (n) => plural(n, 'अक्षर', 'अक्षरों'),
   ),
 };

@@ -1,6 +1,5 @@
 /** Messages for the scenario editor and its validation. */
-import { plural } from '../grammar/en.ts';
-import { count } from '../format.ts';
+import { count, plural } from '../format.ts';
 import { valueNouns } from '../datatypes/en.ts';
 import { upperFirst } from '../datatypes/record.ts';
 import type { ValueKind } from '../datatypes/record.ts';

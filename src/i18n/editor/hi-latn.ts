@@ -1,8 +1,7 @@
 import { valueNouns } from '../datatypes/hi-latn.ts';
 import { upperFirst } from '../datatypes/record.ts';
 import type { ValueKind } from '../datatypes/record.ts';
-import { count } from '../format.ts';
-import { plural } from '../grammar/hi-latn.ts';
+import { count, plural } from '../format.ts';
 import type { EditorMessages } from './en.ts';
 
 const UNITS: Readonly<Record<ValueKind, string>> = {

@@ -1,6 +1,5 @@
 /** English: what is true of any flow's table. A system's own text names its stages and calls. */
-import { plural } from '../grammar/en.ts';
-import { count, duration, rupees, wholeSeconds } from '../format.ts';
+import { count, duration, rupees, wholeSeconds, plural } from '../format.ts';
 
 export const en = {
   phone: {

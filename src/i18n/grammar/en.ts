@@ -8,8 +8,6 @@ export const many = (name: string): boolean => / and |suburbs$/i.test(name);
 export const isCutOff = (cut: string): string => `${cut} ${many(cut) ? 'are' : 'is'} cut off.`;
 export const noMajority = (side: string): string =>
   `${side} ${many(side) ? 'have' : 'has'} no majority`;
-export const plural = (n: number, one: string, many: string): string =>
-  `${count(n)} ${n === 1 ? one : many}`;
 export const cablesCut = (n: number): string =>
   n === 1 ? 'A cable is cut' : `${inWords(n)} cables are cut`;
 

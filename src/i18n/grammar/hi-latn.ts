@@ -24,10 +24,6 @@ export function seconds(micros: number, short?: 'sec'): string {
   return `${whole}\u00a0${short ?? (whole === 1 ? 'second' : 'seconds')}`;
 }
 
-/** Counts an English noun, which is plural from 2 on: "1 payment", "2 payments". */
-export const plural = (n: number, one: string, many = `${one}s`): string =>
-  `${count(n)} ${n === 1 ? one : many}`;
-
 const WHOSE = { anywhere: '', 'own-region': 'apne region ke ', 'every-region': 'har region ke ' };
 export const shareOf = ({ need, of, where }: QuorumShare): string =>
   `${WHOSE[where]}${of} mein se ${need}`;

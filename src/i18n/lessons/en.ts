@@ -1,5 +1,5 @@
 /** Texts of the built-in lessons, by lesson id and key. `{reading}` is filled in from the run. */
-import { plural } from '../grammar/en.ts';
+import { plural } from '../format.ts';
 
 export const en = {
   refuse: {

@@ -1,4 +1,4 @@
-import { plural } from '../grammar/en.ts';
+import { plural } from '../format.ts';
 import type { FigureMessages, LessonMessages } from './en.ts';
 
 export const hi: LessonMessages = {

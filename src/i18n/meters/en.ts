@@ -1,12 +1,9 @@
 /** Messages for the meters' detail drawers. */
-import { count, duration, exactMoment, list, moment } from '../format.ts';
+import { count, duration, exactMoment, list, moment, plural } from '../format.ts';
 import { lostCause } from '../inspector/lost-cause/en.ts';
 import { valueNouns, money } from '../datatypes/en.ts';
 import type { ValueKind } from '../datatypes/record.ts';
 import type { ValueNounsEn } from '../datatypes/en.ts';
-
-const plural = (n: number, one: string, many: string): string =>
-  `${count(n)} ${n === 1 ? one : many}`;
 
 const written = (it: ValueNounsEn) => ({
   lostCause,

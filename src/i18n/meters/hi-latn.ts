@@ -1,6 +1,5 @@
-import { count, duration, exactMoment, list, moment } from '../format.ts';
+import { count, duration, exactMoment, list, moment, plural } from '../format.ts';
 import type { MeterMessages } from './en.ts';
-import { plural } from '../grammar/hi-latn.ts';
 import { lostCause } from '../inspector/lost-cause/hi-latn.ts';
 import { valueNouns, money } from '../datatypes/hi-latn.ts';
 import type { ValueKind } from '../datatypes/record.ts';

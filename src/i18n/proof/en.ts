@@ -2,8 +2,7 @@
  * Messages for the "See why" panel: the proof diagram, the two contradictory orders, the cause, and the map
  * highlight.
  */
-import { count, duration, exactMoment, list, moment } from '../format.ts';
-import { plural } from '../grammar/en.ts';
+import { count, duration, exactMoment, list, moment, plural } from '../format.ts';
 import { valueNouns, money } from '../datatypes/en.ts';
 import type { ValueKind } from '../datatypes/record.ts';
 import type { ValueNounsEn } from '../datatypes/en.ts';

@@ -1,5 +1,4 @@
-import { count, list, moment, wholeSeconds } from '../format.ts';
-import { plural } from '../grammar/hi-latn.ts';
+import { count, list, moment, wholeSeconds, plural } from '../format.ts';
 import type { ShareMessages } from './en.ts';
 import { valueNouns } from '../datatypes/hi-latn.ts';
 import type { ValueKind } from '../datatypes/record.ts';

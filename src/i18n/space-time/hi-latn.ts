@@ -1,5 +1,4 @@
-import { count, duration, fineMoment } from '../format.ts';
-import { plural } from '../grammar/hi-latn.ts';
+import { count, duration, fineMoment, plural } from '../format.ts';
 import type { SpaceTimeMessages } from './en.ts';
 import { valueNouns } from '../datatypes/hi-latn.ts';
 import type { ValueKind } from '../datatypes/record.ts';

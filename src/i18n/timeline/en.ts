@@ -1,6 +1,5 @@
 /** Messages for the timeline and its branches. */
-import { plural } from '../grammar/en.ts';
-import { count, duration, exactMoment, list, moment } from '../format.ts';
+import { count, duration, exactMoment, list, moment, plural } from '../format.ts';
 import { valueNouns } from '../datatypes/en.ts';
 import type { ValueKind } from '../datatypes/record.ts';
 import type { ValueNounsEn } from '../datatypes/en.ts';

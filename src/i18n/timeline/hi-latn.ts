@@ -1,5 +1,4 @@
-import { count, duration, exactMoment, list, moment } from '../format.ts';
-import { plural } from '../grammar/hi-latn.ts';
+import { count, duration, exactMoment, list, moment, plural } from '../format.ts';
 import type { TimeMessages } from './en.ts';
 import { valueNouns, money } from '../datatypes/hi-latn.ts';
 import type { ValueKind } from '../datatypes/record.ts';

@@ -1,6 +1,6 @@
 /** Messages for the quorum settings panel. */
-import { count, duration } from '../format.ts';
-import { inWords, ofCopies, plural } from '../grammar/en.ts';
+import { count, duration, plural } from '../format.ts';
+import { inWords, ofCopies } from '../grammar/en.ts';
 import type { Can, Where } from '../grammar/en.ts';
 
 /** How far the quorums overlap: in every replica, in exactly so many, or in at least so many. */

@@ -1,7 +1,7 @@
 /** Overrides of the page's messages for values other than money. */
 import type { Messages } from '../../en.ts';
-import { inWords, isCutOff, plural } from '../../grammar/en.ts';
-import { count, duration } from '../../format.ts';
+import { inWords, isCutOff } from '../../grammar/en.ts';
+import { count, duration, plural } from '../../format.ts';
 import { valueNouns } from '../en.ts';
 import type { ValueKind } from '../record.ts';
 import { briefly } from './brief.ts';

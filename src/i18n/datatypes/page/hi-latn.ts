@@ -1,7 +1,7 @@
 /** Overrides of the page's messages for values other than money. */
 import type { Messages } from '../../en.ts';
-import { isApart, plural } from '../../grammar/hi-latn.ts';
-import { count, duration } from '../../format.ts';
+import { isApart } from '../../grammar/hi-latn.ts';
+import { count, duration, plural } from '../../format.ts';
 import { valueNouns } from '../hi-latn.ts';
 import type { ValueKind } from '../record.ts';
 import { briefly } from './brief.ts';

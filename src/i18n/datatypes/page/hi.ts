@@ -1,7 +1,7 @@
 /** Overrides of the page's messages for values other than money. */
 import { isApart } from '../../grammar/hi.ts';
 import type { Messages } from '../../en.ts';
-import { count, duration } from '../../format.ts';
+import { count, duration, plural } from '../../format.ts';
 import { valueNouns } from '../hi.ts';
 import type { ValueKind } from '../record.ts';
 import { briefly } from './brief.ts';
@@ -35,7 +35,7 @@ const BRIEF: Readonly<Record<ValueKind, Brief>> = {
     let: 'किसी की तरफ़ से लाइक कीजिए',
   },
   seats: {
-    sign: (n) => `${count(n)} ${n === 1 ? 'सीट' : 'सीटें'}`,
+    sign: (n) => plural(n, 'सीट', 'सीटें'),
     button: (n) => `${count(n)} बुक`,
     which: 'कितनी सीटें',
     let: 'किसी की सीट बुक कीजिए',

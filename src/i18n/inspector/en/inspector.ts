@@ -1,4 +1,4 @@
-import { count, fineMoment } from '../../format.ts';
+import { count, fineMoment, plural } from '../../format.ts';
 
 export const inspector = {
   title: (p: { place: string }) => `Replica inspector: ${p.place}`,
@@ -6,7 +6,7 @@ export const inspector = {
     `This replica’s local state at ${fineMoment(p.at)}. No other replica can see it.`,
   which: 'Replica',
   down: (p: { place: string; records: number }) =>
-    `${p.place} is down. Its memory is gone; its disk keeps ${count(p.records)} ${p.records === 1 ? 'record' : 'records'}.`,
+    `${p.place} is down. Its memory is gone; its disk keeps ${plural(p.records, 'record')}.`,
   state: 'Raft state',
   lead: (p: { role: string; term: number }) => `${p.role} in term ${p.term}.`,
   roles: {

@@ -1,5 +1,4 @@
-import { count, fineMoment } from '../../format.ts';
-import { plural } from '../../grammar/hi-latn.ts';
+import { count, fineMoment, plural } from '../../format.ts';
 import type { FeedWords } from '../en/feed.ts';
 import { lostCause } from '../lost-cause/hi-latn.ts';
 import { valueNouns, money } from '../../datatypes/hi-latn.ts';

@@ -1,5 +1,4 @@
-import { count, fineMoment } from '../../format.ts';
-import { plural } from '../../grammar/hi-latn.ts';
+import { count, fineMoment, plural } from '../../format.ts';
 import type { InspectorWords } from '../en/inspector.ts';
 
 export const inspector: InspectorWords = {

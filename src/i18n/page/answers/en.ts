@@ -1,6 +1,14 @@
 /** Messages for the phones, their replies, the verdict and its two meters. */
-import { count, duration, exactMoment, moment, rupees, wholeSeconds } from '../../format.ts';
-import { inWords, plural } from '../../grammar/en.ts';
+import {
+  count,
+  duration,
+  exactMoment,
+  moment,
+  rupees,
+  wholeSeconds,
+  plural,
+} from '../../format.ts';
+import { inWords } from '../../grammar/en.ts';
 
 export const en = {
   phone: {

@@ -1,5 +1,5 @@
-import { count, duration, exactMoment, rupees } from '../../format.ts';
-import { plural, seconds } from '../../grammar/hi-latn.ts';
+import { count, duration, exactMoment, rupees, plural } from '../../format.ts';
+import { seconds } from '../../grammar/hi-latn.ts';
 import type { AnswerMessages } from './en.ts';
 
 /** Formats a simulated time colloquially, e.g. "2.6 second". */

@@ -1,6 +1,6 @@
-import { list } from '../../format.ts';
+import { list, plural } from '../../format.ts';
 import { modeLabelsIn } from '../../protocols/index.ts';
-import { cablesCut, isApart, plural, seconds, shareOf } from '../../grammar/hi-latn.ts';
+import { cablesCut, isApart, seconds, shareOf } from '../../grammar/hi-latn.ts';
 import type { ModeMessages } from './en.ts';
 
 /** Fallback subject when no partition side has a name. */

@@ -1,6 +1,5 @@
 /** Messages for the page frame and the map: names of sites, clients and cables, and their labels. */
-import { rupees } from '../../format.ts';
-import { plural } from '../../grammar/en.ts';
+import { rupees, plural } from '../../format.ts';
 
 const LAMPS = {
   running: '',
