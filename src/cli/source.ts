@@ -14,6 +14,7 @@ import {
   readRunFile,
 } from '../scenario-io/run-file.ts';
 import type { RunFile } from '../scenario-io/run-file.ts';
+import { textWarnings } from '../scenario-io/text-warnings.ts';
 import { duplicateFieldWarnings } from '../scenario-io/warnings.ts';
 import { decodeLink } from '../share/link.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
@@ -102,7 +103,7 @@ function sourceOf(path: string, words: CliWords, file: RunFile): Source {
     saved: playhead ?? endOfInterventions(run),
     warnings: [
       ...migrationWarnings(migrated, words),
-      ...duplicateFieldWarnings(json).map((warning) => ({
+      ...[...duplicateFieldWarnings(json), ...textWarnings(run, json)].map((warning) => ({
         text: `${warning.path}: ${forTerminal(fileWarningText(words.problems, warning))}`,
         place: `${place({ line: json.lineOf(warning.path) })}: `,
       })),

@@ -11,7 +11,15 @@ export { expandCrowd } from './scenario/crowd.ts';
 export { releasedUnit, runName } from './systems/deprecated.ts';
 export { BUILT_IN_SYSTEMS, builtInSystem } from './systems/index.ts';
 export { distinct, measureClaims, runOf } from './systems/runs.ts';
-export { fileOf, scenarioCarrying, systemOf, withRenamedInSystem } from './systems/carried.ts';
+export { borrowedSystem } from './systems/borrowed.ts';
+export {
+  fileOf,
+  scenarioCarrying,
+  systemFieldOf,
+  systemOf,
+  withoutVariant,
+  withRenamedInSystem,
+} from './systems/carried.ts';
 export {
   isSystem,
   judgeSystem,
@@ -38,3 +46,4 @@ export type { SystemText } from './systems/text.ts';
 export { bankOf } from './datatypes/record.ts';
 export { parentOperation } from './model.ts';
 export { isSameRunPart } from './scenario/same.ts';
+export { KINDS } from './datatypes/index.ts';

@@ -24,6 +24,7 @@ import {
   judgeSystem,
   respelledSystem,
   scenarioCarrying,
+  withoutVariant,
 } from '../engine/internal.ts';
 import { readJson } from './json.ts';
 import type { ParsedJson } from './json.ts';
@@ -100,7 +101,8 @@ function readSystem(json: ParsedJson): ReadRunFile {
 }
 
 /** What is wrong with the system that its scenario carries, at `path`. */
-function carriedProblems({ scenario }: Run, path: string): readonly Problem[] {
+function carriedProblems(run: Run, path: string): readonly Problem[] {
+  const scenario = withoutVariant(run.scenario);
   if (typeof scenario === 'string' || scenario.system === undefined) return [];
   const { system } = scenario;
   if (typeof system === 'object') {

@@ -25,7 +25,11 @@ export interface ScenarioWarning {
     /** `fibre` is healed before its first cut, which is at `given` µs. */
     | 'heals-early'
     /** The field `name` appears twice with different values. */
-    | 'twice';
+    | 'twice'
+    /** Nothing looks up the system's text with the key `name`. */
+    | 'unused-text'
+    /** A system's sentence has the placeholder `name`, which is not filled in there. */
+    | 'unknown-name';
   /** Dotted path of the field. */
   readonly path: string;
   /** Message parameters. `perhaps` is the suggested value in microseconds. */

@@ -50,6 +50,10 @@ describe('measures of the history', () => {
   const some = closed.findLast(isOk)!;
   const failed = closed.find(({ outcome }) => outcome === 'failed')!;
   const client = clients[some.client]!.id;
+  const sides = run.scenario.cuts[0]!.groups.map(({ hosts }) => hosts);
+  const smallSide = sides.find(({ length }) => length < 3)!;
+  const hostOf = ({ replica }: OperationRecord) => services['main']!.hosts[replica]!;
+  const isInCut: Test = ({ invokedAt: t }) => t >= 10 * SECOND && t < 30 * SECOND;
 
   test.each<[Filter, Test]>([
     [{ site: sites[some.place]!.id }, ({ place }) => place === some.place],
@@ -64,6 +68,9 @@ describe('measures of the history', () => {
     [{ from: some.invokedAt }, ({ invokedAt }) => invokedAt >= some.invokedAt],
     [{ to: some.invokedAt }, ({ invokedAt }) => invokedAt < some.invokedAt],
     [{ within: took(failed) }, (one) => took(one) <= took(failed)],
+    [{ last: 5 * SECOND }, ({ invokedAt }) => invokedAt >= 35 * SECOND],
+    [{ change: 'pay' }, (one) => paid(one) > 0],
+    [{ minority: true }, (one) => isInCut(one) && smallSide.includes(hostOf(one))],
     [{ above: 20 }, (one) => paid(one) > 20],
   ])('the filter %j selects exactly the matching requests', (filter, holds) => {
     expect(closed.every(holds)).toBe(false);
@@ -88,10 +95,37 @@ describe('measures of the history', () => {
     expect(result.operations.map((id) => took(run.operation(id)!))).toEqual([wanted]);
   });
 
+  test('distinct keys and sites, the last read and the last latency match a recount', () => {
+    const own = closed.filter((one) => one.client === some.client && one.id <= some.id);
+    const filter = { client, to: some.invokedAt + 1 };
+    expect(value({ measure: 'keys' })).toBe(5);
+    expect(value({ measure: 'sites' })).toBe(
+      new Set(clients.filter((c) => c.workload).map((c) => c.site)).size,
+    );
+    expect(value({ measure: 'sites', client })).toBe(1);
+    expect(value({ measure: 'lastLatency', ...filter })).toBe(took(some) / 1000);
+    const read = own.findLast((one) => one.op.f === 'read' && isOk(one))!;
+    expect(value({ measure: 'lastRead', client, to: read.invokedAt + 1 })).toBe(read.seen!.data);
+  });
+
+  test('a partition has its length, its largest side, and only that side is readable under CP', () => {
+    const during = valueIn(at(20, island));
+    const readings: Reading[] = [
+      { measure: 'partitionTime' },
+      { measure: 'largestSide', service: 'main' },
+    ];
+    expect(readings.map(during)).toEqual([10_000, 3]);
+    expect(readings.map(value)).toEqual([20_000, 5]);
+    const readable = { measure: 'readable', service: 'main', key: 'wallet-1' } as const;
+    expect([during(readable), value(readable)]).toEqual([3, 5]);
+  });
+
   test('an open request is not counted', () => {
     const early = at((some.invokedAt + 1) / SECOND, island);
     expect(early.operation(some.id)!.outcome).toBeNull();
     expect(evaluate({ measure: 'requests' }, early).operations).not.toContain(some.id);
+    const open = closed.filter((one) => one.invokedAt <= early.now && one.finishedAt > early.now);
+    expectCount(early, { measure: 'open' }, open);
   });
 
   test('operators combine both the values and the operation lists of their operands', () => {
@@ -99,6 +133,8 @@ describe('measures of the history', () => {
     const others = closed.filter((one) => !isOk(one));
     expectCount(run, { op: 'minus', of: [all, ok] }, others);
     expectCount(run, { op: 'min', of: [all, ok] }, closed.filter(isOk));
+    expectCount(run, { op: 'max', of: [ok, all] }, closed);
+    expect(value({ op: 'times', of: [all, 3] })).toBe(3 * closed.length);
     expect(value({ op: 'plus', of: [all, ok, ok] })).toBe(3 * closed.length - 2 * others.length);
     expect(value({ op: 'ratio', of: [ok, all] })).toBeCloseTo(1 - others.length / closed.length);
   });
@@ -222,7 +258,62 @@ describe('measures of the checkers', () => {
   });
 });
 
+describe('measures of two payments from one balance of 500, on the two sides of a partition', () => {
+  const { fibres } = at(0, island).scenario.cuts[0]!;
+  const pays = (client: string, amount: number, seconds: number): Run['interventions'][number] => ({
+    kind: 'invoke',
+    at: seconds * SECOND,
+    client,
+    act: { kind: 'change', key: 'wallet', change: { kind: 'pay', amount } },
+  });
+  const both: Run = {
+    ...island,
+    scenario: 'mumbai',
+    mode: 'ap',
+    interventions: [
+      { kind: 'cut', at: SECOND, fibres },
+      pays('asha', 400, 2),
+      pays('ravi', 300, 3),
+      { kind: 'heal', at: 5 * SECOND, fibres },
+    ],
+  };
+  const [during, after] = [at(4, both), at(30, both)];
+  const wallet = { service: 'main', key: 'wallet' };
+  const hosts = during.scenario.clients.slice(0, 2).map(({ host }) => host);
+
+  test('each side displays its own payment, and the earlier side has missed the later', () => {
+    const of = (measure: 'displayed' | 'missedWrites') =>
+      hosts.map((host) => valueIn(during)({ measure, ...wallet, host }));
+    expect(of('displayed')).toEqual([100, 200]);
+    expect(of('missedWrites')).toEqual([1, 0]);
+  });
+
+  test('both answers violate, and only the later payment is debited in the end', () => {
+    const debited = (client: string) => valueIn(after)({ measure: 'debited', ...wallet, client });
+    expectCount(after, { measure: 'violatingAnswers', manual: true }, after.history);
+    expect(valueIn(after)({ measure: 'requests', manual: false })).toBe(0);
+    expect(['asha', 'ravi'].map(debited)).toEqual([0, 300]);
+    const lost = (cause: 'partition' | 'skew') => valueIn(after)({ measure: 'lostWrites', cause });
+    expect([lost('partition'), lost('skew')]).toEqual([1, 0]);
+  });
+});
+
 describe('measures of replicas', () => {
+  test('a CRDT loses updates only while every replica that has them is down', () => {
+    const run = runOf(MERGING, { variant: 'likes' }, 1);
+    const crash = { kind: 'crash', at: 12 * SECOND, host: 'delhi-1' } as const;
+    const [whole, crashed] = [at(13, run), at(13, { ...run, interventions: [crash] })];
+    const lost = (of: Simulation) => valueIn(of)({ measure: 'lostMerges', service: 'likes' });
+    const likesAt = (host: string) => valueIn(crashed)({ measure: 'stored', host })!;
+    const before = at(10, run).history.filter(isOk).length;
+    const inDelhi = crashed.history.filter(
+      (one) => isOk(one) && one.replica === 1 && one.invokedAt >= 10 * SECOND,
+    );
+    expect(likesAt('mumbai-1')).toBeGreaterThan(before);
+    expect(lost(whole)).toBe(0);
+    expect(lost(crashed)).toBeGreaterThanOrEqual(inDelhi.length);
+  });
+
   test('stored gives a counter’s merged value by default, and one replica’s value with a host filter', () => {
     const run = at(14, runOf(MERGING, { variant: 'seats' }, 1));
     const sold = run.history.filter(({ invokedAt }) => invokedAt < run.now - 1000);
@@ -239,6 +330,9 @@ describe('measures of replicas', () => {
     const early = valueIn(at(5, run));
     expect(early({ measure: 'replicas', key: 'page', holding: ['Diwali: '] })).toBe(3);
     expect(early({ measure: 'replicas', key: 'page', holding: ['Holi'] })).toBe(0);
+    const containing = (...parts: string[]) =>
+      early({ measure: 'replicas', key: 'page', containing: parts });
+    expect([containing('wali'), containing('wali', 'Holi')]).toEqual([3, 0]);
   });
 });
 
@@ -268,6 +362,42 @@ describe('measures of flows', () => {
     const balance = (time: number) =>
       valueIn(at(time, payment()))({ measure: 'stored', service: 'bank-bengaluru' });
     expect([balance(end - 0.2), balance(end)]).toEqual([5000, 5300]);
+  });
+
+  test('money is in transit until the credit, and the phone learns of it with a later status check', () => {
+    const [during, after] = [at(24, payment()), at(60, payment())];
+    expect([during, after].map((run) => valueIn(run)({ measure: 'moneyInTransit' }))).toEqual([
+      300, 0,
+    ]);
+    const knownAt = 3 + valueIn(after)({ measure: 'resolutionTime' })! / 1000;
+    const pending = (time: number) => valueIn(at(time, payment()))({ measure: 'pending' });
+    expect([pending(knownAt - 0.001), pending(knownAt + 0.001)]).toEqual([1, 0]);
+  });
+
+  test('a saga’s credit that is spent before its cancellation is counted', () => {
+    const [block] = UPI_EVENING.variants['answers-lost']!.timeline!;
+    const pays = (client: string, key: string, to: string, amount: number, seconds: number) =>
+      ({
+        kind: 'invoke',
+        at: seconds * SECOND,
+        client,
+        act: {
+          kind: 'change',
+          key,
+          change: { kind: 'act', name: 'pay-to', fields: { to, amount } },
+        },
+      }) as const;
+    const [meera, divya] = ['bank-mumbai:meera', 'bank-bengaluru:divya'];
+    const spent = (amount: number) => {
+      const interventions = [
+        { ...block!, at: 2 * SECOND },
+        pays('meera', meera, divya, 300, 3),
+        pays('divya', divya, meera, amount, 4),
+      ];
+      const run = at(20, { ...runOf(UPI, { strategy: 'saga' }, 1), interventions });
+      return valueIn(run)({ measure: 'cancelledCreditSpent' });
+    };
+    expect([spent(5000), spent(5200)]).toEqual([0, 200]);
   });
 
   test('under two-phase commit only the bank that was reached is prepared', () => {
@@ -300,6 +430,16 @@ describe('measures of the reconciliation', () => {
     expectCount(run, { measure: 'requests', key: 'cards:family', offline: true }, [offline!]);
     expectCount(run, { measure: 'discrepancies', kind: 'declined', key: 'cards:f*' }, [offline!]);
     expectCount(run, { measure: 'posted', key: 'cards:family' }, [online!]);
+  });
+
+  test('the posting delay is the wait of an order from its acceptance to its debit', () => {
+    const run = runOf(PAYTM, {}, 1);
+    const key = 'neft:family';
+    const { value, operations } = evaluate({ measure: 'postingDelay', key }, at(70, run));
+    const posted = (time: number) => evaluate({ measure: 'posted', key }, at(time, run)).operations;
+    const postedAt = (at(70, run).operation(operations[0]!)!.invokedAt / 1000 + value!) / 1000;
+    expect(posted(postedAt - 0.5)).not.toContain(operations[0]);
+    expect(posted(postedAt + 0.5)).toContain(operations[0]);
   });
 
   test('under last write wins, the lost amount equals acknowledged payments minus debits', () => {

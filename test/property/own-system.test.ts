@@ -3,8 +3,16 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { createSimulation, resolveScenario } from '../../src/engine/index.ts';
 import type { Run, Scenario } from '../../src/engine/index.ts';
-import { systemOf, textIn } from '../../src/engine/internal.ts';
+import {
+  BUILT_IN_SYSTEMS,
+  loadText,
+  systemOf,
+  textIn,
+  withoutVariant,
+} from '../../src/engine/internal.ts';
 import { firstRun } from '../../src/scenario-io/run-file.ts';
+import { systemText } from '../../src/scenario-io/system-file.ts';
+import { gridRun } from '../../src/store/run/grid-runs.ts';
 import { encodeLink } from '../../src/share/link.ts';
 import { draftLink, draftFromRun, draftText, reducedIn } from '../../src/store/editor/draft.ts';
 import { removeEntity } from '../../src/store/editor/edits.ts';
@@ -104,4 +112,31 @@ test('a system with too much text for a link is refused with the limit', () => {
   expect(encodeLink({ run, playhead: 0 })).toMatchObject({
     problem: { kind: 'too-large', parameters: { limit: 16_000 } },
   });
+});
+
+test.each([
+  ['"place.mumbia": "Bombay"', 'unused-text', 'place.mumbia'],
+  ['"stage.payed": "Done"', 'unused-text', 'stage.payed'],
+  ['"stage.paid": "$payer paid $payeee"', 'unknown-name', '$payeee'],
+])('the text %s is a warning with its line', (entry, kind, name) => {
+  const file = FILE.replace('"name": "Cricket score",', (first) => `${first}\n${entry},`);
+  const line = file.split('\n').indexOf(`${entry},`) + 1;
+  expect(openText(file)).toMatchObject({ doubt: { parameters: { kind, name, line, others: 0 } } });
+});
+
+test.each(BUILT_IN_SYSTEMS)('every sentence of $scenario.name is used', async (record) => {
+  const text = { en: await loadText(record.scenario.name, 'en') };
+  const opened = openText(systemText({ ...record, text }));
+  expect(opened.ok && opened.doubt?.parameters['name']).toBeUndefined();
+});
+
+test('a grid cell with a timeline of its own still knows its base, also in a link', () => {
+  const record = { ...RECORD, variants: { whole: { timeline: [] } } };
+  const cell = gridRun(record, RUN, 'wait', 'whole');
+  const opened = openText(runFileText(cell));
+  const link = opened.ok ? encodeLink(opened.link) : opened;
+  const { scenario } = runIn(openFragment('value' in link ? link.value : ''));
+  expect(withoutVariant(scenario)).toEqual(RUN.scenario);
+  expect(systemOf(scenario)?.record.text).toEqual(RECORD.text);
+  expect(draftFromRun(cell)!.system).toEqual(DRAFT.system);
 });

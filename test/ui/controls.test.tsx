@@ -143,7 +143,7 @@ it('opens the reconciliation for the stored panel `bill`, and shows a listed wal
   await eventually(house, () => expect(house.state().scenario.shown?.key).toBe('wallet'));
 });
 
-it('never calls payments linearizable, and compares the rupees that each choice creates', async () => {
+it('never calls payments linearizable, and compares the rupees created with and without the bug', async () => {
   const user = userEvent.setup();
   const house = await openSystem('upi');
   advance(house, 2);
@@ -163,12 +163,13 @@ it('never calls payments linearizable, and compares the rupees that each choice 
   await eventually(house, () => expect(screen.getByText('1 × ₹35 = ₹35')).toBeVisible());
   await user.keyboard('{Escape}');
 
-  await user.click(radio(/^Refund/));
+  await user.click(screen.getByRole('button', { name: 'Settings' }));
+  await user.click(await screen.findByRole('radio', { name: /^Refund on timeout/ }, SOON));
   await eventually(house, () => expect(scores()[0]).toBe('Rupees created ₹300, failed'));
-  press('s');
+  await user.click(screen.getByRole('button', { name: 'Compare side by side: Injected bug' }));
   await eventually(house, () => {
-    expect(scores('Scoreboard: Refund')[0]).toBe('Rupees created ₹300, failed');
-    expect(scores('Scoreboard: Retry')[0]).toBe('Rupees created ₹0, passed');
+    expect(scores('Scoreboard: Refund on timeout')[0]).toBe('Rupees created ₹300, failed');
+    expect(scores('Scoreboard: No bug')[0]).toBe('Rupees created ₹0, passed');
   });
 });
 

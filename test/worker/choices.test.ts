@@ -1,8 +1,8 @@
 /** Which of a system's choices and slider steps a run has, and what choosing another changes. */
 import { expect, it } from 'vitest';
-import { ENGINE_REVISION, resolveScenario } from '../../src/engine/index.ts';
+import { ENGINE_REVISION, resolveScenario, writtenScenario } from '../../src/engine/index.ts';
 import type { Mode, Run, Setting } from '../../src/engine/index.ts';
-import { BUILT_IN_SYSTEMS } from '../../src/engine/internal.ts';
+import { BUILT_IN_SYSTEMS, borrowedSystem } from '../../src/engine/internal.ts';
 import type { SystemRecord } from '../../src/engine/internal.ts';
 import { changesTo, choicesInView, optionInForce, slidersOf } from '../../src/store/run/choices.ts';
 import type { Chosen, Control } from '../../src/store/run/choices.ts';
@@ -36,7 +36,7 @@ function stateOf(run: Run, view?: View) {
 
 const controlsOf = (record: SystemRecord, run: Run, view?: View): Control[] => [
   choicesInView(record, stateOf(run, view).scenario),
-  ...slidersOf(record),
+  ...slidersOf(record, stateOf(run, view).scenario),
 ];
 
 const chosen = (record: SystemRecord, run: Run, view?: View) =>
@@ -56,13 +56,13 @@ const wallet = (mode: Mode, join: string) => ({
 });
 
 it.each([
-  ['upi', {}, 'default growing off off off'],
-  ['upi', { [KIND]: 'payments' }, 'default growing off off off'],
-  ['upi', { [KIND]: 'two-phase' }, 'two-phase growing off off off'],
-  ['upi', BUG, 'hasty growing off off off'],
-  ['upi', { [KIND]: 'saga', ...BUG }, 'hasty growing off off off'],
-  ['upi-evening', { strategy: 'storm-breaker' }, 'default storm on off off'],
-  ['upi-evening', { strategy: 'slow-bank-limit' }, 'default rule off on on'],
+  ['upi', {}, 'default growing off off off off'],
+  ['upi', { [KIND]: 'payments' }, 'default growing off off off off'],
+  ['upi', { [KIND]: 'two-phase' }, 'two-phase growing off off off off'],
+  ['upi', BUG, 'default growing on off off off'],
+  ['upi', { [KIND]: 'saga', ...BUG }, 'saga growing on off off off'],
+  ['upi-evening', { strategy: 'storm-breaker' }, 'default storm off on off off'],
+  ['upi-evening', { strategy: 'slow-bank-limit' }, 'default rule off off on on'],
   ['paytm', wallet('ap', 'merge'), 'default'],
   ['paytm', wallet('ap', 'last-writer'), 'later-wins'],
   ['paytm', wallet('cp', 'merge'), 'majority'],
@@ -111,9 +111,13 @@ it.each(BUILT_IN_SYSTEMS.map((record) => [record.scenario.name, record] as const
 it('takes back one part of a strategy and keeps the others, also where a file sets it itself', () => {
   const record = recordOf('upi');
   const run = runOf(record, { strategy: 'storm-breaker' });
-  const breaker = slidersOf(record).find(({ slider }) => slider === 'breaker')!;
+  const breaker = slidersOf(record, record.scenario).find(({ slider }) => slider === 'breaker')!;
   for (const before of [run, { ...run, scenario: stateOf(run).scenario, settings: [] }])
-    expect(chosen(record, choosing(before, breaker, 'off')).slice(1, 3)).toEqual(['storm', 'off']);
+    expect(chosen(record, choosing(before, breaker, 'off')).slice(1, 4)).toEqual([
+      'storm',
+      'off',
+      'off',
+    ]);
 });
 
 it('combines the modes with a slider whose steps are strategies', () => {
@@ -124,8 +128,45 @@ it('combines the modes with a slider whose steps are strategies', () => {
   }));
   const record = { ...whatif, choices: ['cp', 'ap'], sliders: [{ id: 'network', steps }] };
   for (const { id } of steps) {
-    const run = choosing(runOf(record, {}, 'ap'), slidersOf(record)[0]!, id);
+    const run = choosing(runOf(record, {}, 'ap'), slidersOf(record, record.scenario)[0]!, id);
     expect(chosen(record, run)).toEqual(['ap', id]);
     expect(run.settings).toEqual([{ path: 'strategy', value: id }]);
+  }
+});
+
+it('combines CP with escrow', () => {
+  const record = recordOf('merging');
+  const view = { service: 'seats', key: 'seats' };
+  const [modes, escrow] = controlsOf(record, runOf(record, {}), view);
+  const run = choosing(choosing(runOf(record, {}), escrow!, 'on', view), modes!, 'cp', view);
+  expect(stateOf(run).scenario.services['seats']).toMatchObject({
+    mode: 'cp',
+    keys: { seats: { kind: 'shares' } },
+  });
+});
+
+it.each([
+  ['upi', 'hasty', 'saga growing on off off off'],
+  ['upi-evening', 'storm-breaker', 'default storm off on off off'],
+  ['paytm', 'majority', 'majority'],
+  ['trains', 'say-how-old', 'say-how-old'],
+  ['merging', 'later-wins', 'ap on'],
+])('a plain copy of %s with %s written in borrows its controls', (name, strategy, expected) => {
+  const original = recordOf(name).scenario;
+  const written = writtenScenario(runOf(recordOf(name), { strategy }));
+  if (!written.ok) throw new Error(written.problem.kind);
+  const { strategies: _, invariants: __, ...copy } = { ...written.value, name: 'mine' };
+  const borrowed = borrowedSystem(copy)!;
+  expect([borrowed.builtIn, borrowed.record.tries]).toEqual([name, undefined]);
+  const record = { ...borrowed.record, original };
+  const run = { ...runOf(record, {}), scenario: copy };
+  expect(chosen(record, run).join(' ')).toBe(expected);
+  for (const [index, control] of controlsOf(record, run).entries()) {
+    for (const { id } of control.options) {
+      const next = choosing(run, control, id);
+      // Taking a bug or a breaker back edits the scenario, and the page borrows again.
+      const again = { ...borrowedSystem(next.scenario as typeof copy)!.record, original };
+      expect(chosen(again, next)[index]).toBe(id);
+    }
   }
 });

@@ -138,8 +138,13 @@ function readingWith(more: v.ObjectEntries) {
   const operation = v.variant(
     'op',
     ['plus', 'minus', 'times', 'min', 'max', 'ratio'].map((op) =>
-      v.strictObject({ op: v.literal(op), of: parts(op === 'ratio' ? 2 : MEASURES_MAX), ...more }),
-    ),
+      v.strictObject({
+        op: v.literal(op),
+        of: parts(op === 'ratio' ? 2 : MEASURES_MAX),
+        ...(op === 'times' && { priceOf: optional(word) }),
+        ...more,
+      }),
+    ) as v.VariantOptions<'op'>,
   );
   return v.lazy((data) => (isFields(data) && 'op' in data ? operation : measurement));
 }

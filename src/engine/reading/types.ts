@@ -127,7 +127,12 @@ export type Measurement = {
 
 export type Reading =
   | Measurement
-  | { readonly op: 'plus' | 'minus' | 'times' | 'min' | 'max'; readonly of: readonly Operand[] }
+  | {
+      readonly op: 'plus' | 'minus' | 'times' | 'min' | 'max';
+      readonly of: readonly Operand[];
+      /** Its last operand is the `price` of this reading, and changes when the viewer edits that. */
+      readonly priceOf?: string;
+    }
   | { readonly op: 'ratio'; readonly of: readonly [Operand, Operand] };
 
 export type Operand = Reading | number;

@@ -255,8 +255,8 @@ export interface Scenario {
   /** The service and key that the UI focuses on. Defaults to the first phone's, else the first key. */
   shown?: ScenarioFocus;
   /**
-   * The system that it belongs to: the name of a built-in one, or all of its record but the scenario. Only
-   * `systemOf` reads it. A resolved scenario does not have it.
+   * The system that it belongs to: the name of a built-in one, or all of its record but the scenario, or
+   * `{ variantOf }` with a scenario that has one of those. A resolved scenario does not have it.
    */
   system?: string | Record<string, unknown>;
 }

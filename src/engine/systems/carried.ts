@@ -6,6 +6,7 @@ import type { Problem } from '../validation/problem.ts';
 import { isFields } from '../validation/spelling.ts';
 import type { UnknownFields } from '../validation/spelling.ts';
 import type { Run, Scenario } from '../scenario/types.ts';
+import { parseScenario } from '../scenario/schema.ts';
 import { builtInSystem } from './index.ts';
 import { judgeSystem } from './schema.ts';
 import { startingScenario } from './system.ts';
@@ -57,12 +58,27 @@ export interface Carried {
   readonly reduced: readonly string[];
 }
 
+/** The scenario that this one is a variant of, as a grid's cell is: its `system` is `{ variantOf }`. Else itself. */
+export function withoutVariant(scenario: Run['scenario']): Run['scenario'] {
+  const system = typeof scenario === 'string' ? undefined : scenario.system;
+  const base = isFields(system) ? system['variantOf'] : undefined;
+  if (base === undefined || typeof base === 'string') return base ?? scenario;
+  const parsed = parseScenario(base);
+  return parsed.ok ? parsed.value : scenario;
+}
+
+/** A built-in scenario's name, or the rest of a record. */
+export function systemFieldOf(scenario: Run['scenario']): Scenario['system'] {
+  const base = withoutVariant(scenario);
+  return typeof base === 'string' ? base : base.system;
+}
+
 /**
  * The system that a run's scenario belongs to. The scenario may have been edited since, or come in a link, so
  * only the parts that fit it are returned.
  */
 export function systemOf(scenario: Run['scenario']): Carried | undefined {
-  const name = typeof scenario === 'string' ? scenario : scenario.system;
+  const name = systemFieldOf(scenario);
   const known = typeof name === 'string' ? builtInSystem(name) : undefined;
   const builtIn = known && { builtIn: known.scenario.name };
   if (typeof scenario === 'string') return known && { record: known, ...builtIn, reduced: [] };

@@ -9,6 +9,8 @@ export const DEFAULT_CHOICE = 'default';
 /** A setting with a few named values, which combines with any choice. */
 export interface Slider {
   readonly id: string;
+  /** Its steps are amounts of one thing, the least first, and are shown as a range input. */
+  readonly ordered?: true;
   /** A step without settings is the scenario as it is. The path `strategy` chooses a strategy. */
   readonly steps: readonly { readonly id: string; readonly settings: readonly Setting[] }[];
 }
@@ -25,6 +27,7 @@ export interface ScoreboardRow {
 interface ViewControls {
   /** What the choice row offers: strategies, modes and `default`. Absent: the three modes. */
   readonly choices?: readonly string[];
+  readonly sliders?: readonly Slider[];
   /** At most four. */
   readonly scoreboard?: readonly ScoreboardRow[];
 }
@@ -32,10 +35,11 @@ interface ViewControls {
 export interface View extends ViewControls {
   readonly service: string;
   readonly key: string;
+  /** What the phones offer to pay, add or set. Absent: what is usual for the kind of data. */
+  readonly amounts?: readonly number[];
 }
 
 export interface Controls extends ViewControls {
-  readonly sliders?: readonly Slider[];
   readonly views?: readonly View[];
   /** Strategies by variants; each cell shows these readings of its run. */
   readonly grid?: {
@@ -52,4 +56,13 @@ export const mustBeZero = (reading: string, ...related: string[]): ScoreboardRow
   reading,
   must: [reading, 'is', 0],
   ...(related.length > 0 && { related }),
+});
+
+/** A slider that is `off`, or `on` with these settings. */
+export const toggle = (id: string, settings: readonly Setting[]): Slider => ({
+  id,
+  steps: [
+    { id: 'off', settings: [] },
+    { id: 'on', settings },
+  ],
 });

@@ -83,22 +83,19 @@ const MICROS = 1000;
 
 const payments: Told = (simulation) => {
   const value = valueIn({ ...UPI.readings, ...UPI_EVENING.readings }, simulation);
+  const { tally, phones } = simulation.flows!.payments()!;
+  const { bystanders, ...counts } = tally;
+  const last = Object.values(phones).toSorted((a, b) => b.invokedAt - a.invokedAt)[0];
+  const knownAt = last?.learned?.told ? last.learned.last!.at : (last?.finishedAt ?? 0);
   return {
-    asked: value('payments'),
-    answered: value('payments') - value({ measure: 'unanswered', operation: 'write' }),
-    turnedAway: value({ measure: 'requests', reason: 'breaker-open' }),
-    werePending: value('timed-out'),
-    pending: value('pending'),
-    paidLate: value('paid-late'),
-    returnedLate: value('reversed-late'),
-    lastKnownAt: value('last-resolved-at', MICROS),
+    ...counts,
     made: value('money-created', 1, NaN),
     medianMs: value('payment-median'),
-    others: value('bystander-requests'),
-    othersAnswered: value('bystander-answered'),
+    others: bystanders?.asked ?? 0,
+    othersAnswered: bystanders?.answered ?? 0,
     meera: value('meera-balance', 1, NaN),
     divya: value('divya-balance', 1, NaN),
-    took: value('resolution-time', MICROS),
+    took: last ? Math.max(0, knownAt - last.invokedAt) : 0,
   };
 };
 

@@ -171,12 +171,12 @@ class Checker {
       yield this.view(view, `views.${i}`);
       yield* this.controls(view, `views.${i}.`);
     }
-    yield* unique(idsOf(sliders), (i) => `sliders.${i}.id`);
+    yield* unique(idsOf(sliders), (i) => `${path}sliders.${i}.id`);
     for (const [i, { steps }] of sliders.entries()) {
-      yield* unique(idsOf(steps), (j) => `sliders.${i}.steps.${j}.id`);
+      yield* unique(idsOf(steps), (j) => `${path}sliders.${i}.steps.${j}.id`);
       for (const [j, { settings }] of steps.entries()) {
         const run = this.run({ settings: [...settings] });
-        yield at(`sliders.${i}.steps.${j}.settings`, resolveScenario(run));
+        yield at(`${path}sliders.${i}.steps.${j}.settings`, resolveScenario(run));
       }
     }
   }
@@ -257,8 +257,10 @@ class Checker {
   }
 
   private *readings(): Found {
-    const ids = allIds(this.scenarios);
-    for (const [name, reading] of Object.entries(this.system.readings)) {
+    const all = Object.entries(this.system.readings);
+    const priced = all.flatMap(([name, { price }]) => (price === undefined ? [] : name));
+    const ids = new Map([...allIds(this.scenarios), ['priceOf', priced]]);
+    for (const [name, reading] of all) {
       yield measurementsIn(reading).length > MEASURES_MAX
         ? refused('too-large', `readings.${name}`, { limit: MEASURES_MAX, of: 'items' })
         : checkNames(reading, ids, `readings.${name}`);

@@ -34,7 +34,8 @@ const MOST = {
   endings: 32,
   conditions: 8,
   choices: 8,
-  sliders: 4,
+  sliders: 8,
+  amounts: 8,
   sliderSteps: 8,
   views: 8,
   scoreboard: 4,
@@ -156,15 +157,21 @@ const row = fieldsOf<ScoreboardRow>({
   must: optional(condition),
   related: optional(listSchema(word, MOST.related)),
 });
-const ofView = {
-  choices: optional(listSchema(word, MOST.choices)),
-  scoreboard: optional(listSchema(row, MOST.scoreboard)),
-};
 const sliderStep = fieldsOf<Slider['steps'][number]>({
   id: word,
   settings: listSchema(setting, LIMITS.settings),
 });
-const slider = fieldsOf<Slider>({ id: word, steps: listSchema(sliderStep, MOST.sliderSteps, 1) });
+const slider = fieldsOf<Slider>({
+  id: word,
+  ordered: yes,
+  steps: listSchema(sliderStep, MOST.sliderSteps, 1),
+});
+const ofView = {
+  choices: optional(listSchema(word, MOST.choices)),
+  sliders: optional(listSchema(slider, MOST.sliders)),
+  scoreboard: optional(listSchema(row, MOST.scoreboard)),
+};
+const amounts = optional(listSchema(v.pipe(number(0, LIMITS.money), v.integer()), MOST.amounts, 1));
 const grid = fieldsOf<Required<Controls>['grid']>({
   rows: listSchema(word, LIMITS.strategies, 1),
   columns: listSchema(word, MOST.variants, 1),
@@ -180,8 +187,9 @@ export const systemSchema = fieldsOf<SystemRecord & { version: 1 }>({
   scenario: ownScenario,
   freePlay: yes,
   ...ofView,
-  views: optional(listSchema(fieldsOf<View>({ service: word, key, ...ofView }), MOST.views)),
-  sliders: optional(listSchema(slider, MOST.sliders)),
+  views: optional(
+    listSchema(fieldsOf<View>({ service: word, key, amounts, ...ofView }), MOST.views),
+  ),
   clock: optional(
     fieldsOf<Required<SystemRecord>['clock']>({ hour: micros(1000, LIMITS.duration) }),
   ),

@@ -138,6 +138,10 @@ export const en = {
       `This happens ${p.given} after the start${isIt(p)}`,
     'heals-early': (p: { fibre: string; given: string }) =>
       `${p.fibre} is repaired here, but cut only later, at ${p.given}.`,
+    'unused-text': (p: { name: string }) =>
+      `Nothing uses the text “${p.name}”, so it is never shown. Is the key mistyped?`,
+    'unknown-name': (p: { name: string }) =>
+      `“${p.name}” stands for nothing in this sentence, and is shown as it is written.`,
     twice: (p: { name: string }) =>
       `“${p.name}” stands here twice, with two values; the last one counts.`,
   },

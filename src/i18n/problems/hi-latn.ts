@@ -121,6 +121,10 @@ export const hiLatn: ProblemMessages = {
     'too-soon': (p) => `Yeh shuru hone ke ${p.given} baad hai${isIt(p)}`,
     'heals-early': (p) =>
       `${p.fibre} yahan repair hoti hai, par katti baad mein hai, ${p.given} par.`,
+    'unused-text': (p) =>
+      `Text “${p.name}” kahin use nahi hota, isliye kabhi nahi dikhega. Kya key galat likhi hai?`,
+    'unknown-name': (p) =>
+      `Is sentence mein “${p.name}” ki jagah kuch nahi bharta; yeh jaisa likha hai waisa hi dikhega.`,
     twice: (p) =>
       `“${p.name}” yahan do baar hai, alag-alag value ke saath; aakhri wali maani gayi.`,
   },

@@ -11,7 +11,7 @@ import {
   writtenScenario,
 } from '../../engine/index.ts';
 import type { Fibre, Problem, Run, Scenario, Site } from '../../engine/index.ts';
-import { builtInSystem, systemOf } from '../../engine/internal.ts';
+import { builtInSystem, systemFieldOf, systemOf } from '../../engine/internal.ts';
 import { scenarioWarnings } from '../../scenario-io/warnings.ts';
 import type { ScenarioWarning } from '../../scenario-io/warnings.ts';
 import { readJson } from '../../scenario-io/json.ts';
@@ -40,8 +40,9 @@ export function draftFromRun(run: Run): Scenario | null {
 }
 
 function systemField(scenario: Run['scenario']): Pick<Scenario, 'system'> {
-  if (typeof scenario === 'string') return builtInSystem(scenario) ? { system: scenario } : {};
-  return scenario.system === undefined ? {} : { system: scenario.system };
+  const system = systemFieldOf(scenario);
+  const isSystem = typeof system === 'string' ? builtInSystem(system) : system;
+  return isSystem && system ? { system } : {};
 }
 
 /** The fields of its system that lose an item, because that names something which the draft no longer has. */

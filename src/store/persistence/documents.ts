@@ -7,6 +7,7 @@ import {
 } from '../../engine/index.ts';
 import type { Micros, Problem, Run } from '../../engine/index.ts';
 import { decoded } from '../../scenario-io/decode.ts';
+import { textWarnings } from '../../scenario-io/text-warnings.ts';
 import { scenarioWarnings, duplicateFieldWarnings } from '../../scenario-io/warnings.ts';
 import { BYTES_MAX, TOO_LONG, lineOfField, readRunFile } from '../../scenario-io/run-file.ts';
 import type { RunFile } from '../../scenario-io/run-file.ts';
@@ -140,6 +141,7 @@ function asLink(file: RunFile): OpenResult {
   const written = writtenScenario(run);
   const [first, ...others] = [
     ...duplicateFieldWarnings(json),
+    ...textWarnings(run, json),
     ...(written.ok ? scenarioWarnings(written.value) : []),
   ];
   if (!first) return { ok: true, link };

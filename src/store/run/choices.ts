@@ -23,10 +23,15 @@ export interface Option {
 export interface Control {
   /** The slider's id; null for the choice row. */
   readonly slider: string | null;
+  readonly ordered?: boolean;
   readonly options: readonly Option[];
   /** Has the values of the fields that an option does not set. */
   readonly base: Scenario;
+  readonly original?: Scenario | undefined;
 }
+
+/** `original`: the built-in scenario of which the record's is a copy. The copy may have an option written into it. */
+export type ShownRecord = SystemRecord & { readonly original?: Scenario | undefined };
 
 export type Chosen = Pick<State, 'run' | 'scenario' | 'mode' | 'slice'>;
 
@@ -46,7 +51,12 @@ export function viewIn({ views = [] }: SystemRecord, scenario: Scenario): View |
   return own.find((view) => view.key === key) ?? own[0];
 }
 
-function choicesOf(base: Scenario, ids: readonly string[], scenario: Scenario): Control {
+function choicesOf(
+  record: ShownRecord | undefined,
+  ids: readonly string[],
+  scenario: Scenario,
+): Control {
+  const base = record?.scenario ?? scenario;
   const options = ids.map((id): Option => {
     const settings = strategyIn(base, id);
     if (settings) return { id, settings, strategy: id };
@@ -55,27 +65,28 @@ function choicesOf(base: Scenario, ids: readonly string[], scenario: Scenario): 
       ? { id, mode, settings: [{ path: modePath(scenario), value: mode }] }
       : { id, settings: [] };
   });
-  return { slider: null, options, base };
+  return { slider: null, options, base, original: record?.original };
 }
 
 /** What the choice row offers for the view on screen; it may be nothing. */
 export const choicesInView = (record: SystemRecord, scenario: Scenario): Control =>
-  choicesOf(
-    record.scenario,
-    viewIn(record, scenario)?.choices ?? record.choices ?? MODES,
-    scenario,
-  );
+  choicesOf(record, viewIn(record, scenario)?.choices ?? record.choices ?? MODES, scenario);
 
 /** What side by side compares: the view's choices, else the system's, else the modes. */
 export function comparedChoices(record: SystemRecord | undefined, scenario: Scenario): Control {
   const offered = record ? [viewIn(record, scenario)?.choices, record.choices] : [];
   const ids = offered.find((each) => each !== undefined && each.length > 0) ?? MODES;
-  return choicesOf(record?.scenario ?? scenario, ids, scenario);
+  return choicesOf(record, ids, scenario);
 }
 
-export const slidersOf = ({ sliders = [], scenario: base }: SystemRecord): Control[] =>
-  sliders.map(({ id: slider, steps }) => ({
+/** The sliders of the view on screen. */
+export function slidersOf(record: ShownRecord, scenario: Scenario): Control[] {
+  const { scenario: base, original } = record;
+  const sliders = viewIn(record, scenario)?.sliders ?? record.sliders ?? [];
+  return sliders.map(({ id: slider, ordered = false, steps }) => ({
     slider,
+    ordered,
+    original,
     base,
     options: steps.map(({ id, settings }) => {
       const strategy = settings.find(({ path }) => path === STRATEGY)?.value.toString();
@@ -84,13 +95,24 @@ export const slidersOf = ({ sliders = [], scenario: base }: SystemRecord): Contr
       return { id, strategy, settings: [...(strategyIn(base, strategy) ?? []), ...own] };
     }),
   }));
+}
 
 const pathsOf = ({ options }: Control): string[] => [
   ...new Set(options.flatMap(({ settings }) => settings.map(({ path }) => path))),
 ];
 
-const valueUnder = ({ base }: Control, { settings }: Option, path: string): unknown =>
-  settings.findLast((setting) => setting.path === path)?.value ?? valueAt(base, path);
+/** Whether the scenario itself has the value that one of the options gives this field. */
+const isWrittenIn = ({ base, options }: Control, path: string): boolean =>
+  options.some(({ settings }) =>
+    settings.some((one) => one.path === path && isSameRunPart(one.value, valueAt(base, path))),
+  );
+
+/** The value of a field under the options that do not set it. */
+const usualValue = (control: Control, path: string): unknown =>
+  valueAt((isWrittenIn(control, path) && control.original) || control.base, path);
+
+const valueUnder = (control: Control, { settings }: Option, path: string): unknown =>
+  settings.findLast((setting) => setting.path === path)?.value ?? usualValue(control, path);
 
 /** Undefined: the run's settings are none of the options. */
 export function optionInForce(control: Control, state: Chosen): Option | undefined {
@@ -131,19 +153,24 @@ export function changesTo(
   // A run's own mode would override a strategy's.
   const setsMode = paths.includes(ofMode) && (option.mode ?? run.mode) !== undefined;
   const before = strategyOf({ run, scenario });
-  const replaces = option.strategy !== undefined || before.some(({ path }) => paths.includes(path));
+  // A borrowed system may have a strategy that the run's scenario lacks.
+  const implied = strategyIn(scenario, option.strategy ?? '');
+  const replaces = implied !== undefined || before.some(({ path }) => paths.includes(path));
   // A run has one strategy: what the last one set for other controls stays as single settings.
   const staying = before.filter(
     ({ path }) => !paths.includes(path) && run.settings.every((own) => own.path !== path),
   );
-  const implied = strategyIn(scenario, option.strategy ?? '') ?? [];
-  const own = option.settings.filter((one) => !implied.some((other) => isSameRunPart(one, other)));
-  const changes = [...paths.map((path) => ({ path, value: null })), ...own].filter(
-    ({ path }) => !setsMode || path !== ofMode,
-  );
+  const own = option.settings.filter((one) => !implied?.some((other) => isSameRunPart(one, other)));
+  const isSet = (path: string): boolean => option.settings.some((one) => one.path === path);
+  const resets = paths.map((path): SettingChange => {
+    const usual = usualValue(control, path);
+    const isRestored = !isSet(path) && !isSameRunPart(usual, valueAt(control.base, path));
+    return { path, value: (isRestored ? (usual as Setting['value'] | undefined) : null) ?? null };
+  });
+  const changes = [...resets, ...own].filter(({ path }) => !setsMode || path !== ofMode);
   return [
     replaces
-      ? [{ path: STRATEGY, value: option.strategy ?? null }, ...staying, ...changes]
+      ? [{ path: STRATEGY, value: implied ? option.strategy! : null }, ...staying, ...changes]
       : changes,
     setsMode ? (valueUnder(control, option, ofMode) as Mode) : undefined,
   ];

@@ -1,11 +1,11 @@
 /** The run behind a cell of a system's grid. */
 import { MODES } from '../../engine/index.ts';
-import type { Run, Setting } from '../../engine/index.ts';
+import type { Run, Scenario, Setting } from '../../engine/index.ts';
 import { runOf } from '../../engine/internal.ts';
 import type { SystemRecord } from '../../engine/internal.ts';
 
 /**
- * `base` is a run of the system. Where it can be, the variant is given as settings of that run's scenario, so that
+ * `base` is a run of the system without a variant. Where it can be, the variant is given as settings of that run's scenario, so that
  * the link is short and the page's controls find their options.
  */
 export function gridRun(
@@ -18,11 +18,9 @@ export function gridRun(
   const whole = runOf(record, { strategy, variant }, base.seed);
   const { settings = [], only, timeline } = record.variants[variant]!;
   if (only || timeline || record.freePlay) {
-    // A scenario of its own has to say which system it belongs to.
-    const system = typeof base.scenario === 'string' ? base.scenario : base.scenario.system;
-    return system && typeof whole.scenario !== 'string'
-      ? { ...whole, scenario: { ...whole.scenario, system } }
-      : whole;
+    // The next cell starts from the base again, not from this one.
+    const system = { variantOf: base.scenario };
+    return { ...whole, scenario: { ...(whole.scenario as Scenario), system } };
   }
   // A variant comes before the strategy, and a run's settings after it.
   const overridden = new Set(strategies[strategy]!.map(({ path }) => path));

@@ -2,7 +2,9 @@
 import { createContext, use } from 'react';
 import { useStore } from 'zustand';
 import type { StoreApi } from 'zustand/vanilla';
+import type { Run } from '../../engine/index.ts';
 import type { SystemRecord, SystemText } from '../../engine/internal.ts';
+import type { ShownRecord } from '../../store/run/choices.ts';
 import type { App } from '../../store/state/app.ts';
 import type { Actions, Language, State } from '../../store/state/state.ts';
 import type { Messages } from '../../i18n/en.ts';
@@ -16,7 +18,16 @@ export interface ShellContext {
   /** Side by side: the page's own run, where `app` may be another. */
   readonly page?: App;
   /** The system that the run belongs to, with its text in the current language. */
-  readonly system?: { readonly record: SystemRecord; readonly text: SystemText } | undefined;
+  readonly system?:
+    | {
+        readonly record: ShownRecord;
+        readonly text: SystemText;
+        /** Where the run is a variant opened from the grid, the system and the scenario without it. */
+        readonly base?: { readonly record: SystemRecord; readonly scenario: Run['scenario'] };
+        /** False: a plain scenario has borrowed the controls and the names alone. */
+        readonly hasStory?: boolean;
+      }
+    | undefined;
   readonly words: Messages;
   /** The kind of value that `words` describe, if it is not money. */
   readonly kept?: ValueKind;

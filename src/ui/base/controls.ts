@@ -72,7 +72,7 @@ export function runName(shell: Naming, run: Chosen, all: readonly Chosen[]): Run
   const choices = comparedChoices(record, run.scenario);
   const differs = (control: Control): boolean =>
     all.some((other) => optionInForce(control, other) !== optionInForce(control, run));
-  const steps = (record ? slidersOf(record) : [])
+  const steps = (record ? slidersOf(record, run.scenario) : [])
     .filter(differs)
     .flatMap((slider) => {
       const step = optionInForce(slider, run);

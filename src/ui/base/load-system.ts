@@ -1,6 +1,14 @@
 /** Finds the system that a scenario belongs to. Loaded on demand, because it holds every built-in record. */
 import type { Run } from '../../engine/index.ts';
-import { BUILT_IN_SYSTEMS, loadText, systemOf, textIn } from '../../engine/internal.ts';
+import {
+  BUILT_IN_SYSTEMS,
+  borrowedSystem,
+  builtInSystem,
+  loadText,
+  systemOf,
+  textIn,
+  withoutVariant,
+} from '../../engine/internal.ts';
 import type { SystemText } from '../../engine/internal.ts';
 import { loadGallery } from '../../i18n/catalogues.ts';
 import type { ShellContext } from './context.ts';
@@ -9,11 +17,19 @@ export async function loadSystem(
   scenario: Run['scenario'],
   language: ShellContext['language'],
 ): Promise<ShellContext['system']> {
-  const found = systemOf(scenario);
+  const isPlain = typeof scenario !== 'string' && scenario.system === undefined;
+  const borrowed = isPlain ? borrowedSystem(scenario) : undefined;
+  const found = borrowed ?? systemOf(scenario);
   if (!found) return undefined;
   const { record, builtIn } = found;
-  const text = builtIn ? await loadText(builtIn, language) : textIn(record.text, language);
-  return { record, text };
+  const baseScenario = withoutVariant(scenario);
+  const base = (baseScenario !== scenario && systemOf(baseScenario)?.record) || record;
+  return {
+    record: { ...record, original: builtInSystem(builtIn ?? '')?.scenario },
+    text: builtIn ? await loadText(builtIn, language) : textIn(base.text, language),
+    base: { record: base, scenario: baseScenario },
+    hasStory: borrowed?.hasStory ?? true,
+  };
 }
 
 export type Texts = Readonly<Record<string, SystemText>>;

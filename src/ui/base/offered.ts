@@ -24,25 +24,35 @@ const FIRST = [4, 3];
 
 type AppView = Pick<App, 'store' | 'frame'>;
 
-export const amountsFor = ({ store }: Pick<App, 'store'>): readonly number[] => {
-  const { kept: valueKind, addsUp } = focusOf(store.getState().scenario);
-  return addsUp && valueKind === 'rupees' ? POSTINGS : (AMOUNTS[valueKind] ?? ONE);
-};
+function amountsOfView({ views = [] }: Screen, scenario: Scenario) {
+  const { service, key } = focusOf(scenario);
+  const own = views.filter((view) => view.service === service);
+  return (own.find((view) => view.key === key) ?? own[0])?.amounts;
+}
+
+export function amountsFor({ store }: Pick<App, 'store'>, screen: Screen): readonly number[] {
+  const { scenario } = store.getState();
+  const { kept: valueKind, addsUp } = focusOf(scenario);
+  const usual = addsUp && valueKind === 'rupees' ? POSTINGS : (AMOUNTS[valueKind] ?? ONE);
+  return amountsOfView(screen, scenario) ?? usual;
+}
 
 /** Each amount for each payee: the other phones, the last first, or else other keys of the service. */
-export function transfersOf({ clients, services }: Scenario, client: string) {
+export function transfersOf(scenario: Scenario, screen: Screen, client: string) {
+  const { clients, services } = scenario;
+  const amounts = amountsOfView(screen, scenario) ?? TRANSFERS;
   const own = clients.find(({ id }) => id === client);
   if (!own) return [];
   const others = (keys: readonly string[]) => [...new Set(keys)].filter((key) => key !== own.key);
   const phones = clients.flatMap(({ key, service }) => (key && service === own.service ? key : []));
   const known = others(phones).toReversed();
   const payees = known.length > 0 ? known : others(Object.keys(services[own.service]!.initial));
-  return payees.slice(0, MOST_PAYEES).flatMap((to) => TRANSFERS.map((amount) => ({ to, amount })));
+  return payees.slice(0, MOST_PAYEES).flatMap((to) => amounts.map((amount) => ({ to, amount })));
 }
 
 /** The index of the chosen transfer, if it is still offered. */
 export const transferFor = (all: readonly unknown[], chosen: number | undefined): number =>
-  chosen !== undefined && chosen < all.length ? chosen : 1;
+  chosen !== undefined && chosen < all.length ? chosen : Math.min(1, all.length - 1);
 
 export const isReadOnlyClient = ({ store }: Pick<App, 'store'>, client: string): boolean =>
   CHANGES[focusOf(store.getState().scenario).kept] === null ||
@@ -60,10 +70,10 @@ export function offeredAmount(
 ): number {
   const { lanes, scenario } = store.getState();
   const { kept: valueKind, addsUp } = focusOf(scenario);
-  const all = amountsFor({ store });
+  const all = amountsFor({ store }, screen);
   // Ignore an amount that was chosen for another kind of value.
   const chosen = all.find((each) => each === screen.amounts[client]);
-  const wanted = chosen ?? all[FIRST[index] ?? 1] ?? 1;
+  const wanted = chosen ?? all[(FIRST[index] ?? 1) % all.length]!;
   if (lanes.length === 0 || chosen !== undefined || valueKind !== 'rupees' || addsUp) return wanted;
   const owner = scenario.clients.find(({ id }) => id === client);
   const slots = Object.entries(scenario.services).flatMap(([id, { hosts }]) =>
@@ -84,7 +94,7 @@ export function press(
   const { scenario } = app.store.getState();
   if (isReadOnlyClient(app, client)) app.actions.check(client);
   else if (focusOf(scenario).isTransfer) {
-    const all = transfersOf(scenario, client);
+    const all = transfersOf(scenario, screen, client);
     const fields = all[transferFor(all, screen.transfers?.[client])];
     if (fields) app.actions.change(client, { kind: 'act', name: 'pay-to', fields });
   } else app.actions.pay(client, offeredAmount(app, screen, client, index));

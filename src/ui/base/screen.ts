@@ -1,6 +1,7 @@
 /** UI-only state, such as the amounts on the phones' buttons, the open panel section and the map view. */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
+import type { View } from '../../engine/internal.ts';
 import { WHOLE } from '../../render/view.ts';
 import type { MapViewTransform } from '../../render/view.ts';
 import type { Term } from '../../i18n/glossary/terms.ts';
@@ -15,6 +16,10 @@ export interface FaultSelection {
 export interface Screen {
   /** Client id -> amount that its button pays or announces. Defaults to the first amount offered. */
   readonly amounts: Readonly<Record<string, number>>;
+  /** The views of the system on screen, which may say what the phones offer. */
+  readonly views?: readonly View[] | undefined;
+  /** The prices that the viewer has edited, by the system's name and then the reading's. */
+  readonly prices?: Readonly<Record<string, Readonly<Record<string, number>>>>;
   /** By client id, which of its transfers a phone's button makes. */
   readonly transfers?: Readonly<Record<string, number>>;
   /** The section of the measurements to bring into view. */

@@ -1,21 +1,27 @@
-import { useEffect, useState } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Run } from '../../engine/index.ts';
 import { isSameRunPart } from '../../engine/internal.ts';
 import { OPENING_SCENARIO } from '../../store/run/first-run.ts';
 import type { ShellContext } from './context.ts';
+import { withPrices } from './prices.ts';
+
+/** A plain scenario with kinds of data may borrow a system. */
+const mayHaveSystem = (scenario: Run['scenario']): boolean =>
+  typeof scenario === 'string'
+    ? scenario !== OPENING_SCENARIO
+    : scenario.system !== undefined || Object.values(scenario.services).some(({ keys }) => keys);
 
 /** Adds the system of the run on screen to the context, once it has loaded. */
 export function useWithSystem(shell: ShellContext): ShellContext {
-  const { app, language } = shell;
+  const { app, screen, language } = shell;
   const now = useStore(app.store, ({ run }) => run.scenario);
   // The worker sends a run's own scenario as a new object with every intervention.
   const [scenario, setScenario] = useState(now);
   if (!isSameRunPart(now, scenario)) setScenario(now);
   const [loaded, setLoaded] = useState<{ of: Run['scenario']; system: ShellContext['system'] }>();
   useEffect(() => {
-    if (typeof scenario === 'string' ? scenario === OPENING_SCENARIO : !scenario.system)
-      return undefined;
+    if (!mayHaveSystem(scenario)) return undefined;
     let wanted = true;
     void import('./load-system.ts')
       .then(({ loadSystem }) => loadSystem(scenario, language))
@@ -24,7 +30,13 @@ export function useWithSystem(shell: ShellContext): ShellContext {
       wanted = false;
     };
   }, [app, scenario, language]);
-  return loaded?.system && isSameRunPart(loaded.of, now)
-    ? { ...shell, system: loaded.system }
-    : shell;
+  const found = loaded && isSameRunPart(loaded.of, now) ? loaded.system : undefined;
+  useEffect(() => screen.setState({ views: found?.record.views }), [screen, found]);
+  const prices = useStore(screen, (state) => found && state.prices?.[found.record.scenario.name]);
+  const system = useMemo(() => {
+    if (!found || !prices) return found;
+    const { record } = found;
+    return { ...found, record: { ...record, readings: withPrices(record.readings, prices) } };
+  }, [found, prices]);
+  return system ? { ...shell, system } : shell;
 }

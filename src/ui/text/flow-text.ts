@@ -11,6 +11,7 @@ import type { FlowMessages } from '../../i18n/flows/en.ts';
 import { personName, placeName } from '../../i18n/names.ts';
 import type { MarkKind } from '../base/icons/icons.tsx';
 import type { Ticket } from './phone-text.ts';
+import { withSettings } from './setting-text.ts';
 
 export interface FlowWords {
   readonly words: Messages;
@@ -20,8 +21,8 @@ export interface FlowWords {
   readonly scenario: Scenario;
 }
 
-const lookUp = ({ text }: FlowWords, key: string): string | undefined =>
-  Object.hasOwn(text, key) ? text[key] : undefined;
+const lookUp = ({ text, scenario }: FlowWords, key: string): string | undefined =>
+  Object.hasOwn(text, key) ? withSettings(text[key], scenario) : undefined;
 
 /** The people whose phones have this key, else its name. */
 export function ownerOf(

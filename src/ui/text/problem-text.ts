@@ -178,6 +178,8 @@ export function openedText(context: ProblemTextContext, notice: Notice): string 
       reason: refusalText(context, notice),
     });
   }
-  const first = scenarioWarningText(context, { kind: String(kind), parameters });
+  const text = scenarioWarningText(context, { kind: String(kind), parameters });
+  const { line } = parameters;
+  const first = line === undefined ? text : `${text} (${problems.line({ line: String(line) })})`;
   return problems.doubted({ first, others: String(others), editor: editorText.title });
 }

@@ -1,4 +1,6 @@
 import type { Readings } from '../../reading/types.ts';
+import { STRATEGY } from '../../scenario/strategies.ts';
+import { toggle } from '../controls.ts';
 import type { Controls, View } from '../controls.ts';
 
 const writes = (key: string) => ({ key, operation: 'write', unit: 'count' }) as const;
@@ -15,20 +17,20 @@ export const SCOREBOARD_READINGS: Readings = {
   'seats-in-stock': { measure: 'stored', key: 'seats', unit: 'count' },
 };
 
-const modesAnd = (strategy: string): string[] => ['cp', 'ap', strategy, 'tunable'];
+const optional = (strategy: string) => [toggle(strategy, [{ path: STRATEGY, value: strategy }])];
 const rows = (...names: string[]) => names.map((reading) => ({ reading }));
 
 const views: View[] = [
   {
     service: 'likes',
     key: 'likes',
-    choices: modesAnd('later-wins'),
+    sliders: optional('later-wins'),
     scoreboard: rows('likes-accepted', 'likes-missing', 'likes-refused'),
   },
   {
     service: 'seats',
     key: 'seats',
-    choices: modesAnd('shared-out'),
+    sliders: optional('shared-out'),
     scoreboard: [
       { reading: 'tickets-sold' },
       { reading: 'seats-in-stock', must: ['seats-in-stock', '>=', 0] },
@@ -38,7 +40,7 @@ const views: View[] = [
   {
     service: 'shared',
     key: 'list',
-    choices: modesAnd('decided-by-hand'),
+    sliders: optional('decided-by-hand'),
     scoreboard: rows('list-edits', 'list-siblings', 'list-refused'),
   },
   { service: 'shared', key: 'page', scoreboard: rows('page-edits', 'page-refused') },

@@ -1,5 +1,5 @@
 import type { Readings } from '../../reading/types.ts';
-import { DEFAULT_CHOICE, mustBeZero } from '../controls.ts';
+import { DEFAULT_CHOICE, mustBeZero, toggle } from '../controls.ts';
 import type { Controls, Slider } from '../controls.ts';
 import { CHECKS, upi } from './scenario.ts';
 
@@ -19,14 +19,13 @@ export const SCOREBOARD_READINGS: Readings = {
   'refused-by-breaker': { ...payments, reason: 'breaker-open' },
 };
 
-const { breaker, 'slow-bank': slow, 'slow-bank-limit': slowAndLimit } = upi.strategies!;
-const toggle = (id: string, settings: Slider['steps'][number]['settings']): Slider => ({
-  id,
-  steps: [
-    { id: 'off', settings: [] },
-    { id: 'on', settings },
-  ],
-});
+const {
+  hasty,
+  saga,
+  breaker,
+  'slow-bank': slow,
+  'slow-bank-limit': slowAndLimit,
+} = upi.strategies!;
 
 const sliders: Slider[] = [
   {
@@ -39,6 +38,7 @@ const sliders: Slider[] = [
       })),
     })),
   },
+  toggle('refund', hasty!.slice(saga!.length)),
   toggle('breaker', breaker!),
   toggle('slow', slow!),
   toggle('limit', slowAndLimit!.slice(slow!.length)),
@@ -53,7 +53,7 @@ export const PENDING_ROWS = [
 ];
 
 export const CONTROLS: Controls = {
-  choices: [DEFAULT_CHOICE, 'saga', 'two-phase', 'hasty'],
+  choices: [DEFAULT_CHOICE, 'saga', 'two-phase'],
   sliders,
   scoreboard: [
     mustBeZero('money-created', 'on-accounts', 'in-transit'),

@@ -3,6 +3,7 @@ import { ms } from '../../scenario/common.ts';
 import { STRATEGY } from '../../scenario/strategies.ts';
 import { mustBeZero } from '../controls.ts';
 import type { Controls } from '../controls.ts';
+import { whatif } from './scenario.ts';
 
 const lately = { measure: 'availability', last: ms(2000), unit: 'share' } as const;
 
@@ -11,16 +12,26 @@ export const SCOREBOARD_READINGS: Readings = {
   'south-now': { ...lately, site: ['mumbai', 'bengaluru'] },
 };
 
-const NETWORKS = ['today', 'radio', 'straight', 'nothing', 'low-satellites', 'high-satellite'];
+const DELAYS = ['today', 'radio', 'straight', 'nothing'];
+const SATELLITES = ['low-satellites', 'high-satellite'];
 
 export const CONTROLS: Controls = {
   choices: ['cp', 'ap'],
   sliders: [
     {
       id: 'network',
-      steps: [...NETWORKS, 'heads', 'tails'].map((id) => ({
+      ordered: true,
+      steps: DELAYS.toReversed().map((id) => ({
         id,
         settings: id === 'today' ? [] : [{ path: STRATEGY, value: id }],
+      })),
+    },
+    {
+      id: 'extra',
+      // As single settings, because a run has one strategy and the delay has many more.
+      steps: ['none', ...SATELLITES, 'heads', 'tails'].map((id) => ({
+        id,
+        settings: whatif.strategies![id] ?? [],
       })),
     },
   ],
@@ -31,7 +42,7 @@ export const CONTROLS: Controls = {
     mustBeZero('violations'),
   ],
   grid: {
-    rows: NETWORKS,
+    rows: [...DELAYS, ...SATELLITES],
     columns: ['whole-mumbai', 'whole-ap', 'cp', 'ap'],
     cell: ['payment-p50', 'delhi-now', 'violations'],
     at: ms(15_000),

@@ -1,5 +1,5 @@
 /** A system's choice row: its views, its choices and its sliders. Choosing replays the run. */
-import { useId, useMemo } from 'react';
+import { useId, useMemo, useState } from 'react';
 import type { SystemRecord } from '../../../engine/internal.ts';
 import { choicesInView, slidersOf, viewIn } from '../../../store/run/choices.ts';
 import type { Control } from '../../../store/run/choices.ts';
@@ -8,6 +8,7 @@ import { useActions, useApp, useShell } from '../../base/context.ts';
 import { choose, labelOf, textOf, useChoiceKey, useOptionInForce } from '../../base/controls.ts';
 import { useLazy } from '../../base/lazy.ts';
 import { OptionSelect } from '../../base/option-select.tsx';
+import { withSettings } from '../../text/setting-text.ts';
 import { ModeLinks, ModeNumbers } from './mode.tsx';
 import './choice-row.css';
 
@@ -20,30 +21,34 @@ export function ChoiceRow({ record }: { readonly record: SystemRecord }) {
   const says = useLazy(loadControls);
   const scenario = useApp((state) => state.scenario);
   const choices = useMemo(() => choicesInView(record, scenario), [record, scenario]);
-  const sliders = useMemo(() => slidersOf(record), [record]);
+  const sliders = useMemo(() => slidersOf(record, scenario), [record, scenario]);
   useChoiceKey(choices);
   const view = viewIn(record, scenario);
   const question = textOf(shell, 'choices');
-  const gloss = textOf(shell, `view.${view?.service}.${view?.key}.gloss`);
+  const gloss = withSettings(textOf(shell, `view.${view?.service}.${view?.key}.gloss`), scenario);
   const label = question ?? words.rule.ask;
   const hasViews = (record.views?.length ?? 0) > 1;
   const hasModes = choices.options.some(({ mode }) => mode);
-  const inline = sliders.length === 1 && !hasViews ? sliders[0] : undefined;
+  const inline = sliders.length === 1 ? sliders[0] : sliders.find(({ ordered }) => ordered);
   return (
     <div className="mode choice-row">
       <div className="mode-beside" data-several={hasViews || sliders.length > 0 || undefined}>
         {hasViews && <Views record={record} label={says?.views} />}
-        {gloss && choices.options.length > 0 && <span className="choice-gloss">{gloss}</span>}
+        {gloss && choices.options.length > 0 && !inline && (
+          <span className="choice-gloss">{gloss}</span>
+        )}
         {inline && (
           <label className="choice-slider">
-            <span>{textOf(shell, `slider.${inline.slider}`) ?? inline.slider}</span>
-            <OptionSelect control={inline} />
+            <span className={hasViews ? 'sr-only' : undefined}>
+              {textOf(shell, `slider.${inline.slider}`) ?? inline.slider}
+            </span>
+            {inline.ordered ? <Range control={inline} /> : <OptionSelect control={inline} />}
           </label>
         )}
         {!hasViews && !inline && <p>{question ?? words.rule.askShort}</p>}
         {sliders.length > 0 && (
           <button type="button" className="link" onClick={() => app.actions.openPanel('sliders')}>
-            {says?.sliders[inline ? 'compareShort' : 'open']}
+            {says?.sliders[sliders.length === 1 ? 'compareShort' : 'open']}
           </button>
         )}
         {hasModes && <ModeLinks brief={hasViews || sliders.length > 0} />}
@@ -57,6 +62,33 @@ export function ChoiceRow({ record }: { readonly record: SystemRecord }) {
       )}
       {hasModes && <ModeNumbers />}
     </div>
+  );
+}
+
+function Range({ control }: { readonly control: Control }) {
+  const shell = useShell();
+  const { options } = control;
+  const chosen = useOptionInForce(control);
+  const inForce = options.findIndex((option) => option === chosen);
+  // The thumb stays where it was pulled until the run has followed.
+  const [thumb, setThumb] = useState({ inForce, at: inForce });
+  if (thumb.inForce !== inForce) setThumb({ inForce, at: inForce });
+  const shown = options[thumb.at];
+  const name = shown ? labelOf(shell, control, shown).name : '—';
+  return (
+    <>
+      <input
+        type="range"
+        max={options.length - 1}
+        value={thumb.at}
+        aria-valuetext={name}
+        onChange={({ target }) => {
+          setThumb({ inForce, at: Number(target.value) });
+          choose(shell.app, control, options[Number(target.value)]!);
+        }}
+      />
+      <b aria-hidden="true">{name}</b>
+    </>
   );
 }
 
@@ -98,7 +130,8 @@ function Views(props: { readonly record: SystemRecord; readonly label: string | 
   const names = views.map(({ service, key }) => textOf(shell, `view.${service}.${key}`) ?? key);
   const show = (index: number) =>
     lookAt({ service: views[index]!.service, key: views[index]!.key });
-  if (views.length > BUTTONS_MAX) {
+  // Tabs would leave no room for a view's slider.
+  if (views.length > BUTTONS_MAX || views.some(({ sliders }) => sliders)) {
     return (
       <select
         aria-label={label}

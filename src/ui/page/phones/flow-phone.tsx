@@ -31,10 +31,11 @@ export function TransferActs({ client, name }: { readonly client: string; readon
   const { screen } = useShell();
   const actions = useActions();
   const speech = useFlowWords();
-  const chosen = useScreen((state) => state.transfers);
+  const shown = useScreen((state) => state);
+  const chosen = shown.transfers;
   if (!speech) return null;
   const { phone: says } = speech.says;
-  const all = transfersOf(speech.scenario, client);
+  const all = transfersOf(speech.scenario, shown, client);
   const index = transferFor(all, chosen?.[client]);
   const labels = all.map(({ to, amount }) => says.pay(ownerOf(speech, to), amount));
   return (

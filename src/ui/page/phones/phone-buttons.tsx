@@ -53,7 +53,7 @@ export function Pay(props: PhoneOwnerProps & { readonly index: number }) {
   const { app, screen } = useShell();
   const chosen = useScreen((state) => state);
   const amount = useApp(() => offeredAmount(app, chosen, props.client, props.index));
-  const amounts = useApp(() => amountsFor(app));
+  const amounts = useApp(() => amountsFor(app, chosen));
   const choose = (next: number) =>
     screen.setState((now) => ({ amounts: { ...now.amounts, [props.client]: next } }));
   return (

@@ -16,7 +16,7 @@ function useHasDecisions(): boolean {
 
 export function StoryLinks() {
   const { system, language } = useShell();
-  const { clock, grid: hasGrid } = system?.record ?? {};
+  const { clock, grid: hasGrid } = system?.base?.record ?? {};
   const { openPanel } = useActions();
   const open = useApp(({ panel }) => panel);
   const time = useApp(({ playhead }) => clock && storyTime(clock, playhead));

@@ -13,7 +13,8 @@ import { StoryLinks } from './story-links.tsx';
 import './story.css';
 
 export function Story() {
-  const { system } = useShell();
+  const shell = useShell();
+  const system = shell.system?.hasStory === false ? undefined : shell.system;
   const { openPanel } = useActions();
   const says = useLazy(loadGallery);
   const id = useApp(({ scenario }) => scenario.name);

@@ -5,6 +5,7 @@ import { count } from '../../../i18n/format.ts';
 import { placeName } from '../../../i18n/names.ts';
 import { useActions, useApp } from '../../base/context.ts';
 import { OutcomeMark, ToolIcon } from '../../base/icons/icons.tsx';
+import { usePending } from '../../base/use-pending.ts';
 import { callName, callState, trailName } from '../../text/flow-text.ts';
 import type { FlowWords } from '../../text/flow-text.ts';
 import { useCoarseTime, useFlowWords, useTrail } from '../../text/use-flows.ts';
@@ -78,9 +79,10 @@ const LEAST_SCALE = 100;
 
 function Load({ speech: { says } }: { readonly speech: FlowWords }) {
   const flows = useApp(({ slice }) => slice.flows);
+  const pending = usePending().now;
   const rows = (['requests', 'checks', 'pending'] as const).map((name) => ({
     name,
-    n: flows?.[name].length ?? 0,
+    n: name === 'pending' ? pending : (flows?.[name].length ?? 0),
   }));
   const scale = Math.max(LEAST_SCALE, ...rows.map(({ n }) => n));
   return (

@@ -5,11 +5,10 @@ import { count, rupees } from '../../../i18n/format.ts';
 import { loadControls } from '../../../i18n/catalogues.ts';
 import type { ControlMessages } from '../../../i18n/controls/en.ts';
 import { useScreen, useShell } from '../../base/context.ts';
-import { textOf } from '../../base/controls.ts';
 import { usePanelChunk } from '../../base/lazy.ts';
 import { Panel } from '../../base/panel/panel.tsx';
 import { useScoreboard } from '../../base/scoreboard.ts';
-import { formatReading, useCases, useReadings } from '../../base/system.ts';
+import { formatReading, useCases, useReadings, useSystemText } from '../../base/system.ts';
 import { CaseTable } from './case-table.tsx';
 import './cases.css';
 
@@ -35,8 +34,14 @@ export function CasesPanel() {
   const values = useReadings([...rows.map(({ reading }) => reading), ...names], readings);
   const reading = readings[name];
   const groups = useCases(reading);
+  const gloss = useSystemText(`reading.${name}.gloss`);
   if (!says) return null;
   const show = (cases: string): void => shell.screen.setState({ cases });
+  const system = shell.system?.record.scenario.name ?? '';
+  const setPrice = (price: number): void =>
+    shell.screen.setState(({ prices }) => ({
+      prices: { ...prices, [system]: { ...prices?.[system], [name]: price } },
+    }));
   const valueOf = (one: string): string => formatReading(readings[one]!, values?.[one] ?? null);
   const chip = (one: string) => (
     <button key={one} type="button" aria-pressed={one === name} onClick={() => show(one)}>
@@ -62,12 +67,13 @@ export function CasesPanel() {
           {groups?.length === 0 && (
             <p className="panel-lead">{values?.[name] ? says.notItemised : says.none}</p>
           )}
-          <p>{textOf(shell, `reading.${name}.gloss`)}</p>
+          <p>{gloss}</p>
           {reading.price !== undefined && (
             <Price
               key={`${name} price`}
               says={says}
-              usual={reading.price}
+              price={reading.price}
+              onChange={setPrice}
               n={values?.[name] ?? 0}
             />
           )}
@@ -84,16 +90,19 @@ export function CasesPanel() {
   );
 }
 
+const isPrice = (typed: string): boolean =>
+  typed !== '' && Number(typed) >= 0 && Number(typed) <= Number.MAX_SAFE_INTEGER;
+
 function Price(props: {
   readonly says: ControlMessages['cases'];
-  readonly usual: number;
+  readonly price: number;
+  readonly onChange: (price: number) => void;
   readonly n: number;
 }) {
-  const { says, usual, n } = props;
+  const { says, price, n, onChange } = props;
   const id = useId();
-  const [typed, setTyped] = useState(String(usual));
-  const rate = typed === '' ? NaN : Number(typed);
-  const isValid = rate >= 0 && Number.isFinite(rate * n);
+  const [typed, setTyped] = useState(String(price));
+  const isValid = isPrice(typed);
   return (
     <p className="cases-price">
       <label htmlFor={id}>{says.rate}</label>
@@ -104,10 +113,13 @@ function Price(props: {
         step="any"
         value={typed}
         aria-invalid={!isValid}
-        onChange={({ target }) => setTyped(target.value)}
+        onChange={({ target }) => {
+          setTyped(target.value);
+          if (isPrice(target.value)) onChange(Number(target.value));
+        }}
       />
       <output htmlFor={id} aria-live="off">
-        {isValid ? `${count(n)} × ₹${rate} = ${rupees(Math.round(n * rate))}` : says.badRate}
+        {isValid ? `${count(n)} × ₹${price} = ${rupees(Math.round(n * price))}` : says.badRate}
       </output>
     </p>
   );

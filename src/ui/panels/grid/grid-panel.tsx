@@ -17,7 +17,7 @@ import type { Cell } from './grid.tsx';
 
 export function GridPanel() {
   const says = usePanelChunk(loadGrid);
-  const record = useShell().system?.record;
+  const record = useShell().system?.base?.record;
   return (
     says && (
       <Panel title={says.title}>
@@ -37,9 +37,12 @@ function SystemGrid(props: {
   const shell = useShell();
   const { actions } = shell.app;
   const seed = useApp(({ run }) => run.seed);
-  const scenario = useApp(({ run }) => run.scenario);
+  const { scenario } = shell.system!.base!;
+  const shown = shell.system!.record.readings;
   const samples = useMemo(() => {
-    const readings = Object.fromEntries(names.map((name) => [name, record.readings[name]!]));
+    const readings = Object.fromEntries(
+      names.map((name) => [name, shown[name] ?? record.readings[name]!]),
+    );
     return rows.flatMap((row) =>
       columns.map((column) => ({
         run: gridRun(record, { scenario, seed }, row, column),
@@ -47,7 +50,7 @@ function SystemGrid(props: {
         times: [at],
       })),
     );
-  }, [record, rows, columns, names, at, scenario, seed]);
+  }, [record, shown, rows, columns, names, at, scenario, seed]);
   const { results, status, start, stop } = useSampling('grid', samples);
   const cell = (row: number, column: number): Cell => {
     const result = results[row * columns.length + column];

@@ -6,6 +6,7 @@ import { isAnsweredOperation } from '../../../store/run/recounts.ts';
 import { count, moment } from '../../../i18n/format.ts';
 import { placeName } from '../../../i18n/names.ts';
 import { useApp } from '../../base/context.ts';
+import { usePending } from '../../base/use-pending.ts';
 import { FactTable, RowTable } from '../../base/facts.tsx';
 import { usePanelChunk } from '../../base/lazy.ts';
 import { Panel } from '../../base/panel/panel.tsx';
@@ -75,12 +76,13 @@ function Counts({ speech, flows }: { readonly speech: FlowWords; readonly flows:
   const operations = useApp(({ slice }) => slice.operations);
   const ended = operations.filter(({ op, outcome }) => op.f === 'update' && outcome !== null);
   const answered = ended.filter(isAnsweredOperation).length;
+  const pending = usePending();
   const counts = [
     [panel.turnedAway, ended.filter(({ why }) => why === 'breaker-open').length],
-    [panel.werePending, ended.filter(({ outcome }) => outcome === 'unknown').length],
+    [panel.werePending, pending.ever],
     [panel.paidLate, flows.endedLate.ok],
     [panel.returnedLate, flows.endedLate.other],
-    [panel.pendingNow, flows.pending.length],
+    [panel.pendingNow, pending.now],
   ] as const;
   const hasOneCaller = new Set(flows.links.map(({ caller }) => caller)).size === 1;
   return (

@@ -51,7 +51,7 @@ export function remainingDemoSteps(
   const opening: DemoStep = { kind: 'story' };
   if (lock !== 'none') return [opening];
   if (state.beat !== null) return [afterThis(state)];
-  if (system)
+  if (system && system.hasStory !== false)
     return [
       ...(system.record.tries ?? []).map(({ id }): DemoStep => ({ kind: 'try', id })),
       afterThis(state),

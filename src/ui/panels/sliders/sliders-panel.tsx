@@ -5,7 +5,7 @@ import type { Control } from '../../../store/run/choices.ts';
 import { loadControls } from '../../../i18n/catalogues.ts';
 import type { ControlMessages } from '../../../i18n/controls/en.ts';
 import { compareOptions } from '../../base/compare-modes.ts';
-import { useShell } from '../../base/context.ts';
+import { useApp, useShell } from '../../base/context.ts';
 import { choose, labelOf, textOf, useOptionInForce } from '../../base/controls.ts';
 import { usePanelChunk } from '../../base/lazy.ts';
 import { Panel } from '../../base/panel/panel.tsx';
@@ -14,7 +14,8 @@ import './sliders.css';
 export function SlidersPanel() {
   const says = usePanelChunk(loadControls)?.sliders;
   const record = useShell().system?.record;
-  const sliders = useMemo(() => (record ? slidersOf(record) : []), [record]);
+  const scenario = useApp((state) => state.scenario);
+  const sliders = useMemo(() => (record ? slidersOf(record, scenario) : []), [record, scenario]);
   return (
     says && (
       <Panel title={says.open}>

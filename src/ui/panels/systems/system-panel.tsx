@@ -37,7 +37,7 @@ export function SystemPanel() {
         <button type="button" className="link" onClick={() => openPanel('systems')}>
           {says.all}
         </button>
-        {system?.record.grid && (
+        {system?.base?.record.grid && (
           <button type="button" className="link" onClick={() => openPanel('grid')}>
             {PANEL_LABELS.grid[shell.language].title}
           </button>

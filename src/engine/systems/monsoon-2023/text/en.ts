@@ -35,7 +35,7 @@ export const text = {
   'end.calm': 'So far nobody in Andheri was refused, and no write is lost.',
   'said.1': '“Switching to AP in an outage saves money.”',
   'measured.1':
-    'That depends on the prices. At an assumed ₹20 a refusal and ₹300 a lost write: {cost}, against {cost-hands-off} under CP throughout.',
+    'That depends on the prices. At an assumed {refusal-price} a refusal and {lost-write-price} a lost write: {cost}, against {cost-hands-off} under CP throughout.',
   'said.2': '“Switch back to CP, and the data is right again.”',
   'measured.2':
     'The replicas converge, but what was overwritten stays lost. Lost writes: {orders-lost}.',
@@ -80,7 +80,7 @@ export const text = {
     'A change to an order was confirmed, and then overwritten by one that did not know of it.',
   'reading.cost': 'Cost',
   'reading.cost.gloss':
-    'At an assumed ₹20 a refusal in Andheri and ₹300 a lost write. Try other prices under each of the two.',
+    'At an assumed {refusal-price} a refusal in Andheri and {lost-write-price} a lost write. Try other prices under each of the two.',
   'reading.cost-hands-off': 'Cost under CP throughout',
   'reading.pay-unanswered': 'Refused in Andheri',
   'reading.pay-violations': 'Violations',

@@ -37,7 +37,7 @@ export const text = {
   'end.calm': 'Ab tak Andheri mein kisi ko mana nahi hua, aur koi write nahi khoya.',
   'said.1': '“Outage mein AP chalu karne se paisa bachta hai.”',
   'measured.1':
-    'Yeh keemat par nirbhar hai. Agar ek mana ₹20 ka aur ek lost write ₹300 ka maanein: {cost}, jabki lagataar CP mein {cost-hands-off}.',
+    'Yeh keemat par nirbhar hai. Agar ek mana {refusal-price} ka aur ek lost write {lost-write-price} ka maanein: {cost}, jabki lagataar CP mein {cost-hands-off}.',
   'said.2': '“CP par laut aao, data phir sahi ho jaayega.”',
   'measured.2':
     'Replicas converge ho jaate hain, par jo overwrite hua woh nahi lautta. Lost writes: {orders-lost}.',
@@ -82,7 +82,7 @@ export const text = {
     'Order ka badlaav confirm hua, phir ek aise badlaav ne usko mita diya jo us se anjaan tha.',
   'reading.cost': 'Nuksaan',
   'reading.cost.gloss':
-    'Andheri mein ek mana ₹20 ka aur ek lost write ₹300 ka maana hai. Dono ke neeche doosri keemat aazmaiye.',
+    'Andheri mein ek mana {refusal-price} ka aur ek lost write {lost-write-price} ka maana hai. Dono ke neeche doosri keemat aazmaiye.',
   'reading.cost-hands-off': 'Lagataar CP mein nuksaan',
   'reading.pay-unanswered': 'Andheri mein mana',
   'reading.pay-violations': 'Violations',

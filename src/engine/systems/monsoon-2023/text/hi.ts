@@ -31,7 +31,7 @@ export const text = {
   'end.calm': 'अब तक अंधेरी में किसी को मना नहीं हुआ, और कोई write नहीं खोया।',
   'said.1': '“आउटेज में AP चालू करने से पैसा बचता है।”',
   'measured.1':
-    'यह कीमत पर निर्भर है। अगर एक मनाही ₹20 की और एक lost write ₹300 का मानें: {cost}, जबकि लगातार CP में {cost-hands-off}।',
+    'यह कीमत पर निर्भर है। अगर एक मनाही {refusal-price} की और एक lost write {lost-write-price} का मानें: {cost}, जबकि लगातार CP में {cost-hands-off}।',
   'said.2': '“CP पर लौट आओ, डेटा फिर सही हो जाएगा।”',
   'measured.2':
     'Replica converge हो जाते हैं, पर जो overwrite हुआ वह नहीं लौटता। Lost write: {orders-lost}।',
@@ -74,7 +74,7 @@ export const text = {
     'ऑर्डर का बदलाव पक्का हुआ, फिर एक ऐसे बदलाव ने उसे मिटा दिया जिसे उसका पता नहीं था।',
   'reading.cost': 'नुकसान',
   'reading.cost.gloss':
-    'अंधेरी में एक मनाही ₹20 की और एक lost write ₹300 का माना है। दोनों के नीचे दूसरी कीमत आज़माइए।',
+    'अंधेरी में एक मनाही {refusal-price} की और एक lost write {lost-write-price} का माना है। दोनों के नीचे दूसरी कीमत आज़माइए।',
   'reading.cost-hands-off': 'लगातार CP में नुकसान',
   'reading.pay-unanswered': 'अंधेरी में मना',
   'reading.pay-violations': 'Violations',

@@ -42,7 +42,11 @@ export const text = {
   'choice.two-phase': '2PC',
   'choice.two-phase.gloss': 'पहले prepare',
   'choice.hasty': 'रिफ़ंड',
-  'choice.hasty.gloss': 'injected bug',
+  'slider.refund': 'Injected bug',
+  'slider.refund.off': 'बिना bug',
+  'slider.refund.on': 'Timeout पर रिफ़ंड',
+  'slider.refund.on.gloss':
+    'चुना हुआ flow नहीं चलता: अगर बैंक जवाब न दे, तो स्विच पैसे लौटा देता है, पर क्रेडिट रद्द नहीं करता।',
   'slider.checks': 'पेंडिंग फ़ोन स्टेटस कब पूछता है',
   'slider.checks.rule': '90 सेकंड बाद',
   'slider.checks.rule.gloss':

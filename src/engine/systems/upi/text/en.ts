@@ -49,7 +49,11 @@ export const text = {
   'choice.two-phase': '2PC',
   'choice.two-phase.gloss': 'prepare first',
   'choice.hasty': 'Refund',
-  'choice.hasty.gloss': 'injected bug',
+  'slider.refund': 'Injected bug',
+  'slider.refund.off': 'No bug',
+  'slider.refund.on': 'Refund on timeout',
+  'slider.refund.on.gloss':
+    'In place of the chosen flow, the switch refunds the payer when a bank is silent, and cancels nothing.',
   'slider.checks': 'A Pending phone checks the status',
   'slider.checks.rule': 'After 90 s',
   'slider.checks.rule.gloss':

@@ -50,7 +50,11 @@ export const text = {
   'choice.two-phase': '2PC',
   'choice.two-phase.gloss': 'pehle prepare',
   'choice.hasty': 'Refund',
-  'choice.hasty.gloss': 'injected bug',
+  'slider.refund': 'Injected bug',
+  'slider.refund.off': 'Bina bug',
+  'slider.refund.on': 'Timeout par refund',
+  'slider.refund.on.gloss':
+    'Chuna hua flow nahi chalta: agar bank jawab na de, toh switch paise lauta deta hai, par credit cancel nahi karta.',
   'slider.checks': 'Pending phone status kab poochta hai',
   'slider.checks.rule': '90 s baad',
   'slider.checks.rule.gloss':

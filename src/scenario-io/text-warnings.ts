@@ -1,0 +1,95 @@
+/** Warnings about a system file's text: keys that nothing looks up, and `$names` that nothing fills in. */
+import { MODES } from '../engine/index.ts';
+import type { Run, Scenario } from '../engine/index.ts';
+import { KINDS, expandCrowd, isSystem, systemOf } from '../engine/internal.ts';
+import type { SystemRecord } from '../engine/internal.ts';
+import type { ParsedJson } from './json.ts';
+import type { ScenarioWarning } from './warnings.ts';
+
+const idsOf = (all: readonly { readonly id?: string }[] = []): string[] =>
+  all.flatMap(({ id }) => id ?? []);
+
+/** `prefix.ID` for each id, alone and with each suffix. */
+const keysOf = (prefix: string, ids: readonly string[], ...suffixes: string[]): string[] =>
+  ids.flatMap((id) => [`${prefix}.${id}`, ...suffixes.map((one) => `${prefix}.${id}.${one}`)]);
+
+/** With `fan-#` for `fan-1`. */
+const numbered = (ids: readonly string[]): string[] =>
+  ids.flatMap((id) => [id, id.replace(/\d+$/, '#')]);
+
+function keysOfScenario({ scenario, variants }: SystemRecord): string[] {
+  const { sites, hosts, clients, fibres, cuts, services, strategies = {} } = expandCrowd(scenario);
+  const sides = cuts.flatMap(({ groups }) => groups.map(({ name }) => name));
+  const data = Object.entries(services).flatMap(([id, { initial }]) =>
+    keysOf(id, Object.keys(initial)),
+  );
+  // A strategy may put any built-in flow in the place of the scenario's.
+  const groups = Object.values(services).flatMap(({ keys = {} }) => Object.values(keys));
+  const flows = [...groups, ...Object.values(KINDS)].flatMap(({ flow }) => flow ?? []);
+  const entries: Scenario['timeline'] = [scenario, ...Object.values(variants)].flatMap(
+    ({ timeline = [] }) => timeline,
+  );
+  return [
+    ...keysOf('place', numbered([...idsOf(sites), ...idsOf(hosts), ...sides]), 'short'),
+    ...keysOf('person', numbered(idsOf(clients)), 'initial'),
+    ...keysOf('service', numbered(Object.keys(services)), 'idle', 'partition'),
+    ...keysOf('cut', numbered(idsOf(cuts))),
+    ...keysOf('cable', numbered(idsOf(fibres))),
+    ...['value', 'write', 'read', 'noun'].flatMap((part) => keysOf(part, data)),
+    ...keysOf('view', data, 'gloss'),
+    ...flows.flatMap(({ stages }) => keysOf('stage', Object.keys(stages), 'phone')),
+    ...flows.flatMap(({ calls }) => keysOf('call', Object.keys(calls))),
+    ...keysOf('choice', [...Object.keys(strategies), ...MODES, 'default'], 'gloss'),
+    ...keysOf('decision', idsOf(entries), 'seen'),
+    ...entries.flatMap(({ by }) => (by === undefined ? [] : `by.${by}`)),
+  ];
+}
+
+function keysOfRecord(record: SystemRecord): string[] {
+  const { tries = [], views = [], variants, claims, readings } = record;
+  const sliders = [record, ...views].flatMap((one) => one.sliders ?? []);
+  const sayings = [
+    ...tries.flatMap(({ steps }) => steps),
+    ...[record, ...tries].flatMap(({ endings = [] }) => endings),
+  ];
+  return [
+    ...sayings.flatMap(({ say }) => say ?? []),
+    ...keysOf('try', idsOf(tries), 'see'),
+    ...keysOf('slider', idsOf(sliders)),
+    ...sliders.flatMap(({ id, steps }) => keysOf(`slider.${id}`, idsOf(steps), 'gloss')),
+    ...keysOf('variant', Object.keys(variants)),
+    ...keysOf('claim', idsOf(claims)),
+    ...keysOf('reading', Object.keys(readings), 'gloss'),
+  ];
+}
+
+const ALWAYS_USED = /^(name|about|why|summary|choices|(said|measured)\.\d+)$/;
+
+/** The `$names` that the page fills in, by the key of the sentence. */
+function namesFor(key: string): readonly string[] {
+  const settings = ['$limit', '$batch'];
+  if (key.startsWith('stage.'))
+    return ['$payer', '$payee', '$amount', '$source', '$target', ...settings];
+  return /^(service\..*\.(idle|partition)|view\..*\.gloss)$/.test(key) ? settings : [];
+}
+
+/** Each has its `line`. Empty unless the file is a system. */
+export function textWarnings({ scenario }: Run, json: ParsedJson): readonly ScenarioWarning[] {
+  const record = isSystem(json.value) ? systemOf(scenario)?.record : undefined;
+  if (!record) return [];
+  const used = new Set([...keysOfScenario(record), ...keysOfRecord(record)]);
+  return Object.entries(record.text ?? {}).flatMap(([language, sentences]) =>
+    Object.entries(sentences).flatMap(([key, sentence]) => {
+      const path = `text.${language}.${key}`;
+      const warning = (kind: ScenarioWarning['kind'], name: string): ScenarioWarning => ({
+        kind,
+        path,
+        parameters: { name, line: json.lineOf(path) },
+      });
+      if (!used.has(key) && !ALWAYS_USED.test(key)) return warning('unused-text', key);
+      return (sentence.match(/\$[a-z]+/gi) ?? [])
+        .filter((name) => !namesFor(key).includes(name))
+        .map((name) => warning('unknown-name', name));
+    }),
+  );
+}

@@ -1,0 +1,18 @@
+import { useShallow } from 'zustand/shallow';
+import { useApp } from './context.ts';
+import { useReadings } from './system.ts';
+
+/**
+ * The payments in view that are Pending, and those that ever were. They are readings, so that they change at the
+ * same moments as a scoreboard that shows them too.
+ */
+export function usePending(): { readonly now: number; readonly ever: number } {
+  const service = useApp(
+    useShallow(({ slice }) => [...new Set(slice.flows?.links.map(({ caller }) => caller))]),
+  );
+  const values = useReadings(['now', 'ever'], {
+    now: { measure: 'pending', service, unit: 'count' },
+    ever: { measure: 'requests', service, operation: 'write', outcome: 'unknown', unit: 'count' },
+  });
+  return { now: values?.['now'] ?? 0, ever: values?.['ever'] ?? 0 };
+}

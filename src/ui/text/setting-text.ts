@@ -1,0 +1,14 @@
+import { BATCH, FLOOR_LIMIT } from '../../engine/index.ts';
+import type { KeySettings, Scenario } from '../../engine/index.ts';
+import { duration, rupees } from '../../i18n/format.ts';
+
+/** Fills in `$limit`, the first terminal's floor limit, and `$batch`, the first clearing centre's interval. */
+export function withSettings(sentence: string | undefined, { services }: Scenario) {
+  const first = (kind: KeySettings['kind']) =>
+    Object.values(services)
+      .flatMap(({ keys = {} }) => Object.values(keys))
+      .find((keys) => keys.kind === kind);
+  return sentence
+    ?.replaceAll('$limit', rupees(Number(first('terminal')?.limit ?? FLOOR_LIMIT)))
+    .replaceAll('$batch', duration(first('clearing')?.every ?? BATCH).replace('.0', ''));
+}
