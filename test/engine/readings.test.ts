@@ -258,7 +258,7 @@ describe('measures of the checkers', () => {
   });
 });
 
-describe('measures of two payments from one balance of 500, on the two sides of a partition', () => {
+describe('measures of two payments from one balance of 600, on the two sides of a partition', () => {
   const { fibres } = at(0, island).scenario.cuts[0]!;
   const pays = (client: string, amount: number, seconds: number): Run['interventions'][number] => ({
     kind: 'invoke',
@@ -284,7 +284,7 @@ describe('measures of two payments from one balance of 500, on the two sides of 
   test('each side displays its own payment, and the earlier side has missed the later', () => {
     const of = (measure: 'displayed' | 'missedWrites') =>
       hosts.map((host) => valueIn(during)({ measure, ...wallet, host }));
-    expect(of('displayed')).toEqual([100, 200]);
+    expect(of('displayed')).toEqual([200, 300]);
     expect(of('missedWrites')).toEqual([1, 0]);
   });
 

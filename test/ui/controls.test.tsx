@@ -205,9 +205,45 @@ it('offers modes and a strategy in one row, with N, R and W under Tunable', asyn
 });
 
 it('gives a scenario that is no system the modes, and the reconciliation of its ledger', async () => {
-  const scenario = { ...builtInSystem('paytm')!.scenario, name: 'my-wallet', timeline: [] };
+  const { services, clients, sites, fibres, hosts, cuts, version, duration, detectionDelay } = builtInSystem('paytm')!.scenario;
+  const scenario = {
+    ...{ version, duration, detectionDelay, sites, fibres, hosts, cuts, name: 'my-wallet', timeline: [] },
+    services: { purse: services['wallet']! },
+    clients: clients.filter(({ service }) => service === 'wallet').map((one) => ({ ...one, service: 'purse' })),
+  };
   const house = await openSystem('my-wallet', scenario);
   payOnBothSides(house);
   await eventually(house, () => expect(scores()).toEqual(['Reconciliation ₹50']));
   expect(radio(/^AP/)).toBeChecked();
+});
+
+it('lends a plain copy of a system its controls and names, but not its tries', async () => {
+  const house = await openSystem('mine', { ...builtInSystem('upi')!.scenario, name: 'mine' });
+  await userEvent.click(await screen.findByRole('radio', { name: /^2PC/ }, SOON));
+  await eventually(house, () => expect(radio(/^2PC/)).toBeChecked());
+  expect(document.body).toHaveTextContent('Mumbai bank');
+  expect(screen.queryByText('Show me')).toBeNull();
+});
+
+it('pulls the delay down to nothing', async () => {
+  const house = await openSystem('whatif');
+  const delay = screen.getByRole('slider', { name: /^Delay/ });
+  expect(delay).toHaveAttribute('aria-valuetext', '4G');
+  fireEvent.change(delay, { target: { value: 0 } });
+  await eventually(house, () => expect(house.state().run.settings[0]?.value).toBe('nothing'));
+  expect(delay).toHaveAttribute('aria-valuetext', 'No delay');
+});
+
+it('offers a view’s own amounts, and counts an edited price in the total', async () => {
+  const house = await openSystem('monsoon-2023');
+  const [amounts] = await screen.findAllByRole('combobox', { name: /^Asha: / }, SOON);
+  expect([...(amounts as HTMLSelectElement).options].map(({ value }) => value).join()).toBe('0,1,2,3');
+  advance(house, 48);
+  await userEvent.click(score(/^Refused/));
+  fireEvent.change(await screen.findByRole('spinbutton', {}, SOON), { target: { value: 7 } });
+  await eventually(house, () => {
+    const [, refused, , cost] = scores().map((row) => Number(row.replaceAll(/[^0-9]/g, '')));
+    expect(refused).toBeGreaterThan(0);
+    expect(cost).toBe(7 * refused!);
+  });
 });

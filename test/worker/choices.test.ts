@@ -149,7 +149,7 @@ it.each([
   ['upi', 'hasty', 'saga growing on off off off'],
   ['upi-evening', 'storm-breaker', 'default storm off on off off'],
   ['paytm', 'majority', 'majority'],
-  ['trains', 'say-how-old', 'say-how-old'],
+  ['trains', 'wait', 'cp'],
   ['merging', 'later-wins', 'ap on'],
 ])('a plain copy of %s with %s written in borrows its controls', (name, strategy, expected) => {
   const original = recordOf(name).scenario;

@@ -139,7 +139,8 @@ export function optionInForce(control: Control, state: Chosen): Option | undefin
       options.every((other) => holds(other, path) === (other === option)),
     ),
   );
-  return marked.length === 1 ? marked[0] : undefined;
+  const whole = marked.filter((option) => option.settings.every(({ path }) => holds(option, path)));
+  return [marked, whole].find(({ length }) => length === 1)?.[0];
 }
 
 /** The arguments of `tune` that put an option in force, and leave the other controls as they are. */
