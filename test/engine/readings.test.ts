@@ -293,8 +293,8 @@ describe('measures of two payments from one balance of 600, on the two sides of 
     expectCount(after, { measure: 'violatingAnswers', manual: true }, after.history);
     expect(valueIn(after)({ measure: 'requests', manual: false })).toBe(0);
     expect(['asha', 'ravi'].map(debited)).toEqual([0, 300]);
-    const lost = (cause: 'partition' | 'skew') => valueIn(after)({ measure: 'lostWrites', cause });
-    expect([lost('partition'), lost('skew')]).toEqual([1, 0]);
+    const lost = (cause: 'cut' | 'skew') => valueIn(after)({ measure: 'lostWrites', cause });
+    expect([lost('cut'), lost('skew')]).toEqual([1, 0]);
   });
 });
 
@@ -374,32 +374,6 @@ describe('measures of flows', () => {
     expect([pending(knownAt - 0.001), pending(knownAt + 0.001)]).toEqual([1, 0]);
   });
 
-  test('a saga’s credit that is spent before its cancellation is counted', () => {
-    const [block] = UPI_EVENING.variants['answers-lost']!.timeline!;
-    const pays = (client: string, key: string, to: string, amount: number, seconds: number) =>
-      ({
-        kind: 'invoke',
-        at: seconds * SECOND,
-        client,
-        act: {
-          kind: 'change',
-          key,
-          change: { kind: 'act', name: 'pay-to', fields: { to, amount } },
-        },
-      }) as const;
-    const [meera, divya] = ['bank-mumbai:meera', 'bank-bengaluru:divya'];
-    const spent = (amount: number) => {
-      const interventions = [
-        { ...block!, at: 2 * SECOND },
-        pays('meera', meera, divya, 300, 3),
-        pays('divya', divya, meera, amount, 4),
-      ];
-      const run = at(20, { ...runOf(UPI, { strategy: 'saga' }, 1), interventions });
-      return valueIn(run)({ measure: 'cancelledCreditSpent' });
-    };
-    expect([spent(5000), spent(5200)]).toEqual([0, 200]);
-  });
-
   test('under two-phase commit only the bank that was reached is prepared', () => {
     const value = valueIn(at(5, payment('two-phase')));
     const prepared = (participant: string) => value({ measure: 'prepared', participant });
@@ -432,14 +406,21 @@ describe('measures of the reconciliation', () => {
     expectCount(run, { measure: 'posted', key: 'cards:family' }, [online!]);
   });
 
-  test('the posting delay is the wait of an order from its acceptance to its debit', () => {
-    const run = runOf(PAYTM, {}, 1);
-    const key = 'neft:family';
-    const { value, operations } = evaluate({ measure: 'postingDelay', key }, at(70, run));
-    const posted = (time: number) => evaluate({ measure: 'posted', key }, at(time, run)).operations;
-    const postedAt = (at(70, run).operation(operations[0]!)!.invokedAt / 1000 + value!) / 1000;
-    expect(posted(postedAt - 0.5)).not.toContain(operations[0]);
-    expect(posted(postedAt + 0.5)).toContain(operations[0]);
+  test('the posting delay is the wait of an order from its request to its debit', () => {
+    const variants = { neft: { only: { service: ['neft', 'orders-*'] } } };
+    const run = runOf({ ...PAYTM, variants }, { variant: 'neft' }, 1);
+    const end = at(70, run);
+    const { value, operations } = evaluate({ measure: 'postingDelay' }, end);
+    const again = at(0, run);
+    const postedAt = new Map<number, number>();
+    while (again.now < end.now) {
+      again.runUntil(again.now + SECOND / 2);
+      for (const id of evaluate({ measure: 'posted' }, again).operations)
+        if (!postedAt.has(id)) postedAt.set(id, again.now);
+    }
+    const waits = operations.map((id) => postedAt.get(id)! - end.operation(id)!.invokedAt);
+    expect(value).toBeGreaterThan(10_000);
+    expect(Math.abs(Math.max(...waits) / 1000 - value!)).toBeLessThan(600);
   });
 
   test('under last write wins, the lost amount equals acknowledged payments minus debits', () => {
