@@ -13,11 +13,11 @@ test('switching to a prefetched mode and back reuses each mode’s worker @prove
 }) => {
   await page.addInitScript(() => {
     Object.defineProperty(navigator, 'hardwareConcurrency', { value: 2 });
-    /** The modes loaded by each worker. The standby worker is ignored: its run has no positive id. */
+    /** The modes loaded by each worker. */
     const hosted = new Map<Worker, Set<string>>();
     window.Worker = class extends Worker {
       override postMessage(message: ToWorker, transfer?: object): void {
-        if (message.type === 'load' && message.runId > 0) {
+        if (message.type === 'load') {
           hosted.set(this, (hosted.get(this) ?? new Set<string>()).add(message.tape.run.mode!));
           const modes = [...hosted.values()].map((all) => [...all].join('+'));
           document.documentElement.dataset['hosted'] = modes.join(' ');

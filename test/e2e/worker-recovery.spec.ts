@@ -26,9 +26,7 @@ async function trackWorkers(page: Page): Promise<void> {
         super(url, options);
         born.push(this);
         this.addEventListener('message', ({ data }) => {
-          // Ignore the standby worker, whose run has no positive id.
-          if (data.type === 'frame' && data.runId > 0 && data.settled)
-            this.shownMs = performance.now();
+          if (data.type === 'frame' && data.settled) this.shownMs = performance.now();
         });
       }
     };

@@ -63,14 +63,14 @@ test('an unresponsive worker is replaced, and the run continues from the same pl
   await page.addInitScript(() => {
     // Disable the mode prefetcher: its frames would be mistaken for those of the displayed run.
     Object.defineProperty(navigator, 'connection', { value: { saveData: true } });
-    /** The worker that hosts the displayed run. The standby worker's run has no positive id. */
+    /** The worker that hosts the displayed run. */
     let hosting: Worker;
     const Real = window.Worker;
     window.Worker = class extends Real {
       constructor(url: string | URL, options?: WorkerOptions) {
         super(url, options);
         this.addEventListener('message', ({ currentTarget, data }) => {
-          if (data.type === 'frame' && data.runId > 0) hosting = currentTarget as Worker;
+          if (data.type === 'frame') hosting = currentTarget as Worker;
         });
       }
     };

@@ -31,8 +31,6 @@ export interface AppHarness {
   /** Makes workers stop responding until another is opened. `breakLine` crashes the newest worker. */
   readonly silence: () => void;
   readonly breakLine: () => void;
-  /** Crashes the oldest open worker. */
-  readonly breakOldest: () => void;
   readonly workersOpened: () => number;
   readonly workersLeft: () => number;
 }
@@ -179,7 +177,6 @@ export function openAppHarness(options: AppHarnessOptions = {}): AppHarness {
       silent = true;
     },
     breakLine: () => open.at(-1)?.(),
-    breakOldest: () => open[0]?.(),
     workersOpened: () => opened,
     workersLeft: () => open.length,
   };

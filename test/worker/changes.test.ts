@@ -173,7 +173,7 @@ describe('a slow replay', () => {
     harness.until((state) => state.replaying === 'bound');
     harness.until((state) => settled(state) && state.slice.groups.length === 1, 600_000);
     expect(harness.state().run.interventions).toEqual([]);
-    // The worker and its standby. A replacement would have opened a third.
-    expect(harness.workersOpened()).toBe(2);
+    // A replacement would have opened a second worker.
+    expect(harness.workersOpened()).toBe(1);
   });
 });

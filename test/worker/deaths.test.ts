@@ -95,46 +95,19 @@ test('recovering a long run reports replay progress and keeps the current time o
   const harness = freePlay({ lookMs: 1, mailsPerFrame: 4 });
   harness.app.actions.look(ms(30_000));
   harness.until((state) => state.slice.time === ms(30_000));
-  // Kills the standby first, so that recovery needs a full replay.
+  const shown = harness.app.frame();
+  const before = harness.state();
   harness.breakLine();
-  harness.breakLine();
+  expect(harness.state().notice?.key).toBe('workerReplaced');
   harness.until((state) => state.replaying === 'slow' && state.reached > 0);
   const { reached, playhead, slice } = harness.state();
   expect({ playhead, shown: slice.time }).toEqual({ playhead: ms(30_000), shown: ms(30_000) });
   harness.until((state) => state.reached > reached);
   harness.until((state) => state.replaying === null);
-  expect(harness.state().playhead).toBe(ms(30_000));
-});
-
-test('a long run has a standby worker that takes over without replaying from the start', () => {
-  const harness = freePlay({ lookMs: 0.5, mailsPerFrame: 10 });
-  const { app, state, until } = harness;
-  /** Kills the active worker and returns the wall time until the same frame is back. */
-  const killed = (): number => {
-    const { run, playhead, branches, slice } = state();
-    const shown = app.frame();
-    harness.breakOldest();
-    expect(state().notice?.key).toBe('workerReplaced');
-    const took = until(() => app.frame() !== shown);
-    expect(app.frame()?.prefixHash).toBe(shown?.prefixHash);
-    expect(state()).toMatchObject({ run, playhead, branches });
-    expect(state().slice.traceHash).toBe(slice.traceHash);
-    return took;
-  };
-  app.actions.look(ms(60_000));
-  const way = until(({ slice }) => slice.time === ms(60_000));
-  // The worker and its standby both simulated to 60 s.
-  expect(harness.workersOpened()).toBe(2);
-  expect(killed()).toBeLessThan(way / 20);
-
-  // A new standby replays the run and receives interventions. If it dies, it is replaced too.
-  until(() => harness.workersOpened() === 3);
-  harness.breakLine();
-  until(() => harness.workersOpened() === 4);
-  for (let shown = 0; shown < way; shown += 16) harness.frame();
-  app.actions.hand({ kind: 'crash', host: HOST });
-  rest(harness);
-  expect(killed()).toBeLessThan(way / 20);
+  expect(harness.state()).toMatchObject({ run: before.run, playhead, branches: before.branches });
+  expect(harness.state().slice.traceHash).toBe(before.slice.traceHash);
+  expect(harness.app.frame()).not.toBe(shown);
+  expect(harness.app.frame()?.prefixHash).toBe(shown?.prefixHash);
 });
 
 /** Wraps a simulation so that running to `end` or beyond calls `kill`. */
@@ -176,7 +149,7 @@ describe('a dying worker', () => {
       if (!dead) continue;
       dead = false;
       deaths++;
-      harness.breakOldest();
+      harness.breakLine();
     }
     expect(harness.state().trouble?.key).toBe('crashed');
     expect(deaths).toBe(4);

@@ -5,7 +5,6 @@ import type { Intervention, Run } from '../../src/engine/index.ts';
 import { EngineClient } from '../../src/worker/run/client.ts';
 import type { EngineListener } from '../../src/worker/run/listener.ts';
 import { openMailbox } from '../../src/worker/run/mailbox.ts';
-import { STANDBY_RUN_ID } from '../../src/worker/run/messages.ts';
 import type { FromWorker, UntimedIntervention, ToWorker } from '../../src/worker/run/messages.ts';
 import { runWith, checkpointAt } from './opening-run.ts';
 
@@ -136,23 +135,23 @@ describe('lazy-loading the full engine in the worker', () => {
       expect(said()).toEqual(['fetching 1', 'loaded 1', 'acted 1', 'frame 1']);
     });
 
-    test('when a standby holds the run from before the switch', async () => {
+    test('when the worker holds the run from before the switch', async () => {
       const { hear, said, settle } = opened();
-      hear(load(STANDBY_RUN_ID, plain));
-      hear(load(1, runWith('cp', [act])));
+      hear(load(0, plain));
+      hear({ type: 'load', runId: 1, from: 0, tape: checkpointAt(runWith('cp', [act])) });
       await settle('comes');
       hear({ ...frame(1), time: at });
-      expect(said()).toEqual([`loaded ${STANDBY_RUN_ID}`, 'fetching 1', 'loaded 1', 'frame 1']);
+      expect(said()).toEqual(['loaded 0', 'fetching 1', 'loaded 1', 'frame 1']);
     });
 
-    test('through the redo stack when a standby holds the run', async () => {
+    test('through the redo stack when the worker holds the run', async () => {
       const { hear, said, settle } = opened();
-      hear(load(STANDBY_RUN_ID, plain));
-      hear({ type: 'load', runId: 1, tape: { ...checkpointAt(plain), undone: [[act]] } });
+      hear(load(0, plain));
+      hear({ type: 'load', runId: 1, from: 0, tape: { ...checkpointAt(plain), undone: [[act]] } });
       await settle('comes');
       hear({ type: 'redo', ...question });
       hear({ ...frame(1), time: at });
-      const heard = [`loaded ${STANDBY_RUN_ID}`, 'fetching 1', 'loaded 1', 'acted 1', 'frame 1'];
+      const heard = ['loaded 0', 'fetching 1', 'loaded 1', 'acted 1', 'frame 1'];
       expect(said()).toEqual(heard);
     });
   });

@@ -1,4 +1,4 @@
-/** Long runs share data instead of duplicating it, and spare workers close as the history grows. */
+/** Long runs share data instead of duplicating it. */
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Simulation } from '../../src/engine/index.ts';
@@ -76,7 +76,7 @@ test.runIf(process.env['PROVE'])(
     });
     const END = ms(16_000);
     for (let time = 0; time < END; time += ms(200)) {
-      host.follow(time + ms(400), Infinity);
+      host.approach(time + ms(400), Infinity);
       host.frame(time, Infinity);
     }
     now += 1000;
@@ -115,26 +115,4 @@ test('the worker timeout grows with the size of the history', () => {
   expect(hearers).toHaveLength(1);
   client.watch(10_000);
   expect(hearers).toHaveLength(2);
-});
-
-test('the standby worker is closed once the history is too large to hold twice', () => {
-  const lines: { readonly hear: Parameters<OpenChannel>[0]; closed: boolean }[] = [];
-  const openLine: OpenChannel = (hear) => {
-    const line = { hear, closed: false };
-    lines.push(line);
-    return { post: () => undefined, close: () => void (line.closed = true) };
-  };
-  const client = new EngineClient(openLine, DEAF, true);
-  client.load(checkpointAt(RUN));
-  const openAt = (operations: number): number => {
-    lines[0]?.hear({
-      type: 'reached',
-      runId: 1,
-      time: 0,
-      cost: { ms: 5000, operations, until: 0 },
-    });
-    client.watch(16);
-    return lines.filter(({ closed }) => !closed).length;
-  };
-  expect([30_000, 40_000, 50_000].map(openAt)).toEqual([2, 1, 1]);
 });

@@ -16,7 +16,7 @@ const AT = ms(6000);
 const RUN = runOf({ scenario: 'mumbai', mode: 'cp', settings: [{ path: 'crowd.size', value: 4 }] });
 const ISLAND = ['mahim-causeway', 'dadar-sion-rail', 'harbour'];
 const LAPTOP: Device = { hardwareConcurrency: 2 };
-/** With this clock the run is slow enough to prefetch but too short for a standby worker. */
+/** With this clock the run is slow enough to prefetch. */
 const LOOK_MS = 0.2;
 const SAVING: Device = { ...LAPTOP, connection: { saveData: true } };
 
@@ -179,16 +179,6 @@ describe('a prefetched mode', () => {
     expect(state().travels?.readings).toBeNull();
     rest();
     expect(state().travels?.readings).toBeTruthy();
-  });
-
-  test('replaces the previous mode’s standby worker with its own', () => {
-    const { rest, choose, workersLeft } = openAtRest({ lookMs: 1 });
-    for (const mode of ['ap', 'cp'] as const) {
-      rest(400);
-      expect(workersLeft()).toBe(4);
-      choose(mode);
-      expect(workersLeft()).toBe(3);
-    }
   });
 
   test('supports seeking through its past, and undo returns without a replay', () => {

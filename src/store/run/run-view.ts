@@ -50,8 +50,7 @@ export class RunView {
   private news: Partial<State> | null = null;
   private readonly ports: ViewPorts;
 
-  /** `isOwn` is true for the main run, which gets a standby worker if recovery by replay would be slow. */
-  constructor(openLine: OpenChannel, ports: ViewPorts, isOwn = false) {
+  constructor(openLine: OpenChannel, ports: ViewPorts) {
     this.ports = ports;
     this.heard = {
       ...ports,
@@ -75,7 +74,7 @@ export class RunView {
         ports.onReplaced();
       },
     };
-    this.client = new EngineClient(openLine, this.heard, isOwn);
+    this.client = new EngineClient(openLine, this.heard);
   }
 
   get hasNews(): boolean {

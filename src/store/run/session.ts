@@ -71,7 +71,7 @@ export class RunSession {
       onReplaced: () => this.onWorkerReplaced(),
       onTrouble: (key, detail) => store.setState({ trouble: { key, parameters: { detail } } }),
     };
-    this.view = new RunView(openLine, ports, true);
+    this.view = new RunView(openLine, ports);
   }
 
   get client(): EngineClient {

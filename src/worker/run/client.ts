@@ -14,13 +14,12 @@ import type {
   Cost,
   FromWorker,
   UntimedIntervention,
+  RunId,
   RunQuery,
   RunCheckpoint,
   ToWorker,
 } from './messages.ts';
-import { STANDBY_RUN_ID } from './messages.ts';
 import { SliceReceiver } from './slice-delta.ts';
-import { Standby } from './standby.ts';
 
 const SILENCE_MS = 2000;
 /** Extra timeout per operation, because a slow device takes seconds to report a long history. */
@@ -80,16 +79,11 @@ export class EngineClient {
   /** The service and key that the user chose to focus on, or null. Resent for every new worker and run. */
   focus: Scenario['shown'] | null = null;
 
-  /** The last time requested: where the current run is, or is heading. */
-  private wanted: Micros = 0;
   cost = FREE;
   /** True if the worker has abandoned the current run after an error. */
   hasFailed = false;
-  private standby: Standby | null;
 
-  /** `withStandby` keeps a standby worker, so that even a long run recovers quickly from a crash. */
-  constructor(openChannel: OpenChannel, listener: EngineListener, withStandby = false) {
-    this.standby = withStandby ? new Standby(openChannel) : null;
+  constructor(openChannel: OpenChannel, listener: EngineListener) {
     this.openChannel = openChannel;
     this.listener = listener;
     this.connect();
@@ -121,7 +115,6 @@ export class EngineClient {
   /** Replaces the current run with the one in `tape`. */
   load(tape: RunCheckpoint): void {
     this.studies.clear();
-    this.standby?.dismiss();
     this.cost = FREE;
     if (!this.channel) {
       this.restarts = 0;
@@ -164,7 +157,6 @@ export class EngineClient {
   takeOverFrom(other: EngineClient, tape: RunCheckpoint, isShown: boolean): void {
     if (isShown) this.unsent ??= [];
     [this.listener, other.listener] = [other.listener, this.listener];
-    [this.standby, other.standby] = [other.standby, this.standby];
     this.watching = other.watching;
     this.focus = other.focus;
     this.dropBefore();
@@ -175,7 +167,6 @@ export class EngineClient {
     if (isShown) this.hasShown();
     else this.askFrame(tape.playhead, true);
     other.attend({ feed: false, inside: false });
-    this.standby?.dismiss();
     other.rest();
   }
 
@@ -191,7 +182,6 @@ export class EngineClient {
 
   private askFrame(time: Micros, sought: boolean): void {
     const { spare, runId } = this;
-    this.wanted = time;
     this.frameAsked = true;
     this.frameOvertaken = false;
     this.spare = null;
@@ -248,13 +238,10 @@ export class EngineClient {
 
   /** Watchdog tick for `elapsedMs` of visible time: flushes deferred messages and replaces a silent worker. */
   watch(elapsedMs: number): void {
-    const { current, unsent, wanted, cost } = this;
+    const { current, unsent } = this;
     this.unsent = null;
     for (const args of unsent ?? []) this.post(...args);
     if (current?.shown) this.shownMs += elapsedMs;
-    const isAwaited = this.tapeBefore !== null;
-    if (current)
-      this.standby?.accompany({ run: current.tape.run, time: wanted }, cost, isAwaited, elapsedMs);
     if (!this.asking && !this.acting) return;
     this.silentMs += elapsedMs;
     const allowedMs = this.onWire
@@ -266,7 +253,6 @@ export class EngineClient {
   close(): void {
     this.channel?.close();
     this.channel = null;
-    this.standby?.dismiss();
   }
 
   private hasShown(): void {
@@ -284,16 +270,14 @@ export class EngineClient {
     this.shownMs = 0;
     this.unsent = null;
     try {
-      const listener: Parameters<OpenChannel> = [
+      const channel = this.openChannel(
         (message) => {
           if (this.channel === channel) this.onMessage(message);
         },
         () => {
           if (this.channel === channel) this.replace();
         },
-      ];
-      const channel: WorkerChannel =
-        this.standby?.takeOver(...listener) ?? this.openChannel(...listener);
+      );
       this.channel = channel;
     } catch (error) {
       this.listener.onTrouble('noWorker', String(error));
@@ -314,7 +298,7 @@ export class EngineClient {
     this.post({ type: 'inspect', runId: this.runId, open });
   }
 
-  private send(tape: RunCheckpoint, from = STANDBY_RUN_ID, scenario?: Scenario): void {
+  private send(tape: RunCheckpoint, from?: RunId, scenario?: Scenario): void {
     const runId = ++this.runs;
     this.present({ runId, tape, shown: false, scenario }, { type: 'load', runId, tape, from });
   }
@@ -322,7 +306,6 @@ export class EngineClient {
   private present(hosted: Hosted, message: ToWorker): void {
     this.current = hosted;
     this.hasFailed = false;
-    this.wanted = hosted.tape.playhead;
     this.answered = this.question;
     this.frameAsked = false;
     this.loading = true;
@@ -338,7 +321,6 @@ export class EngineClient {
     this.channel = null;
     this.spare = null;
     if (++this.restarts > MOST_RESTARTS) {
-      this.standby?.dismiss();
       this.listener.onTrouble('crashed', 'worker');
       return;
     }

@@ -20,8 +20,6 @@ import type { StepKind, Stride } from './steps.ts';
 
 /** Identifies a hosted run. An experiment has one to three. */
 export type RunId = number;
-/** The id under which a standby worker hosts a run, until the run is loaded under its own id. */
-export const STANDBY_RUN_ID: RunId = -1;
 
 /** Everything needed to restore a run after a reload or a worker crash. */
 export interface RunCheckpoint {
@@ -43,14 +41,14 @@ export type UntimedIntervention = Intervention extends infer I
 
 export type ToWorker =
   /**
-   * Starts hosting a run, replacing any with this id. Ends run `from` (by default the standby's) and reuses its
-   * simulation and delta state where they match.
+   * Starts hosting a run, replacing any with this id. Ends run `from`, if given, and reuses its simulation and
+   * delta state where they match.
    */
   | {
       readonly type: 'load';
       readonly runId: RunId;
       readonly tape: RunCheckpoint;
-      readonly from?: RunId;
+      readonly from?: RunId | undefined;
     }
   /**
    * Requests the frame at `time`, or the latest simulated one before it. With `sought`, only that exact frame is
@@ -63,8 +61,6 @@ export type ToWorker =
       readonly sought: boolean;
       readonly spare: Float64Array | null;
     }
-  /** Simulates towards `time` for one time budget, and reports how far it got. */
-  | { readonly type: 'follow'; readonly runId: RunId; readonly time: Micros }
   | {
       readonly type: 'act';
       readonly runId: RunId;
@@ -234,7 +230,7 @@ export type FromWorker =
       readonly outlook: Outlook;
       readonly cost: Cost;
     }
-  /** Reports how far the run is simulated, when the sought frame is not ready yet or none was requested. */
+  /** Reports how far the run is simulated, when the sought frame is not ready yet. */
   | {
       readonly type: 'reached';
       readonly runId: RunId;

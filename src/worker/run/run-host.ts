@@ -143,14 +143,6 @@ export class RunHost {
     return false;
   }
 
-  /** Simulates up to `time` and no further, within the budget. Returns the time reached. */
-  follow(time: Micros, budgetMs: number): Micros {
-    const begun = this.ports.wallMs();
-    let ms = begun;
-    while (this.scout.now < time && ms - begun < budgetMs) ms = this.stride(time, ms);
-    return this.scout.now;
-  }
-
   /** Moves the playhead to `time` and simulates towards it. Returns the time reached. */
   approach(time: Micros, budgetMs: number): Micros {
     this.playhead = Math.max(0, Math.floor(time));

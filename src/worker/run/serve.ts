@@ -4,7 +4,6 @@
  */
 import type { Run, Simulation } from '../../engine/index.ts';
 import { FeedSender } from './feed-delta.ts';
-import { STANDBY_RUN_ID } from './messages.ts';
 import type {
   Acted,
   RunQueryResult,
@@ -33,8 +32,6 @@ export interface ServePorts {
 const SLICE_MS = 8;
 /** Wall time spent catching up to a requested frame before replying. */
 const FRAME_MS = 8;
-/** Wall time per step of a standby worker. Longer, because no frame is waiting on it. */
-const FOLLOW_MS = 32;
 /** Interval between metrics updates during a long seek. Shorter seeks send none, or the charts would flicker. */
 const PROGRESS_MS = 125;
 
@@ -75,15 +72,6 @@ function answerFrame(
   const slice = (frame.slice && senders?.slices.pack(frame.slice, host.tape.run)) ?? null;
   const feed = (frame.feed && senders?.feed.pack(frame.feed)) ?? null;
   post({ type: 'frame', runId, ...frame, slice, feed, cost }, transfer);
-}
-
-/** Advances a standby worker's run without producing a frame. */
-function follow(
-  { post }: ServePorts,
-  host: RunHost,
-  { runId, time }: ToWorker & { type: 'follow' },
-): void {
-  post({ type: 'reached', runId, time: host.follow(time, FOLLOW_MS), cost: host.cost }, []);
 }
 
 type ChangeRequest = Extract<ToWorker, { readonly question: number }>;
@@ -187,7 +175,7 @@ export function serve(ports: ServePorts): (message: ToWorker) => void {
     ports.post({ type: 'loaded', runId, scenario: host.scenario }, []);
   };
 
-  const load = ({ runId, tape, from = STANDBY_RUN_ID }: ToWorker & { type: 'load' }): void => {
+  const load = ({ runId, tape, from = runId }: ToWorker & { type: 'load' }): void => {
     const [known, previousSenders] = [hosts.get(from), senders.get(from)];
     drop(from);
     present(runId, hostOf(tape, known, ports), previousSenders?.slices);
@@ -198,9 +186,6 @@ export function serve(ports: ServePorts): (message: ToWorker) => void {
     switch (message.type) {
       case 'frame':
         answerFrame(ports, host, senders.get(runId), message);
-        return;
-      case 'follow':
-        follow(ports, host, message);
         return;
       case 'watch':
       case 'look-at':
@@ -240,7 +225,6 @@ export function serve(ports: ServePorts): (message: ToWorker) => void {
       const host = hosts.get(runId);
       if (host) answer(host, message);
     });
-    // A standby worker simulates only as far as it is asked, never ahead.
-    if (hosts.size > 0 && runId !== STANDBY_RUN_ID) keepWorking();
+    if (hosts.size > 0) keepWorking();
   };
 }
