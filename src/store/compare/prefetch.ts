@@ -153,7 +153,7 @@ export class ModePrefetcher {
     const healthy = this.runs.filter(({ hasFailed }) => !hasFailed);
     const host = healthy.find((one) => one.hosts(tape.run));
     const last = healthy.at(-1);
-    if (host || !last || this.session.client.tapeBefore) return host;
+    if (host || !last || this.session.view.tapeBefore) return host;
     // Not prefetched, but the outgoing run becomes the dashed line, so swapping saves replaying it.
     const next = this.alternativesOf(tape.run).at(0);
     if (!next || !isSameExceptInterventions(next.run, left)) return undefined;
@@ -168,17 +168,13 @@ export class ModePrefetcher {
     const host = shown.tape && this.hostOf(tape, shown.tape.run);
     if (!host) return false;
     const { client } = host;
-    const snapshot = client.coversFramesOf(shown) ? host.pictureOf(tape.run, tape.playhead) : null;
-    client.takeOverFrom(shown, tape, snapshot !== null);
-    view.client = client;
+    const { watching, focus } = shown;
+    // A prefetched frame has no data for the event log or the inspector, and has its own focus.
+    const isComplete = !watching.feed && !watching.inside && focus === client.focus;
+    const snapshot = isComplete ? host.pictureOf(tape.run, tape.playhead) : null;
     host.adopt(shown, view.latest);
-    if (snapshot) {
-      // Apply synchronously, so that the page renders once instead of once per worker reply.
-      view.heard.onLoaded(snapshot.scenario);
-      view.heard.onSlice(snapshot.slice);
-      view.heard.onFrame(snapshot.frame, snapshot.outlook, true);
-      this.paintFrames = PAINT_FRAMES;
-    }
+    view.switchTo(client, tape, snapshot);
+    if (snapshot) this.paintFrames = PAINT_FRAMES;
     return true;
   }
 }

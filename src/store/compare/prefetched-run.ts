@@ -2,24 +2,15 @@
 import { isSameExceptInterventions, isSameRun, sameUntil } from '../../engine/index.ts';
 import type { Micros, Run, Scenario } from '../../engine/index.ts';
 import { EngineClient } from '../../worker/run/client.ts';
-import type { Frame } from '../../worker/run/frame.ts';
 import type { EngineListener } from '../../worker/run/listener.ts';
 import type { OpenChannel } from '../../worker/run/channel.ts';
-import type { RunFailure, Outlook } from '../../worker/run/messages.ts';
+import type { RunFailure } from '../../worker/run/messages.ts';
 import type { RunSummary } from '../../worker/run/slice-types.ts';
 import { countAhead } from '../run/meter-counts.ts';
-import type { SliceOfRun } from '../run/run-view.ts';
+import type { PrefetchedSnapshot, SliceOfRun } from '../run/run-view.ts';
 
 /** Real-time interval for following a moving playhead. A worker sends five summaries per second. */
 const FOLLOW_MS = 215;
-
-/** Everything needed to render one moment of a run. */
-export interface PrefetchedSnapshot {
-  readonly scenario: Scenario;
-  readonly slice: RunSummary;
-  readonly frame: Frame;
-  readonly outlook: Outlook;
-}
 
 type Shown = Scenario['shown'] | null;
 
@@ -40,7 +31,7 @@ export class PrefetchedRun {
   private isNear = false;
   private sinceCaughtUpMs = Infinity;
 
-  private readonly heard: EngineListener = {
+  private readonly listener: EngineListener = {
     onLoaded: (scenario) => {
       this.picture = { scenario };
     },
@@ -69,7 +60,7 @@ export class PrefetchedRun {
   };
 
   constructor(openLine: OpenChannel) {
-    this.client = new EngineClient(openLine, this.heard);
+    this.client = new EngineClient(openLine, this.listener);
   }
 
   get hasFailed(): boolean {
@@ -132,6 +123,7 @@ export class PrefetchedRun {
   /** After a swap, takes over the client that was on screen, with its last summary. */
   adopt(client: EngineClient, latest: SliceOfRun | null): void {
     this.client = client;
+    client.listener = this.listener;
     this.trouble = client.hasFailed ? 'broke' : null;
     this.target = null;
     this.latest = latest;

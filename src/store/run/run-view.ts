@@ -7,7 +7,7 @@ import type { EngineListener } from '../../worker/run/listener.ts';
 import type { OpenChannel } from '../../worker/run/channel.ts';
 import type { Micros, Run, Scenario } from '../../engine/index.ts';
 import type { Frame } from '../../worker/run/frame.ts';
-import type { Outlook } from '../../worker/run/messages.ts';
+import type { Outlook, RunCheckpoint } from '../../worker/run/messages.ts';
 import type { RunSummary, State } from '../state/state.ts';
 import { Frames } from './frames.ts';
 import { PendingSeek } from './pending-seek.ts';
@@ -29,10 +29,20 @@ export interface SliceOfRun {
   readonly slice: RunSummary;
 }
 
+/** Everything needed to render one moment of a run. */
+export interface PrefetchedSnapshot {
+  readonly scenario: Scenario;
+  readonly slice: RunSummary;
+  readonly frame: Frame;
+  readonly outlook: Outlook;
+}
+
 export class RunView {
-  /** Swapped for another client when that one has prefetched the run. */
+  /** The client of the run on screen. `switchTo` replaces it with one that has prefetched the next run. */
   client: EngineClient;
-  readonly heard: EngineListener;
+  private readonly listener: EngineListener;
+  /** After `switchTo`, the previous client's run for as long as it is still on screen. */
+  private outgoing: RunCheckpoint | null = null;
   readonly frames = new Frames();
   /** The lookahead, or null while unknown. */
   outlook: Outlook | null = null;
@@ -52,7 +62,7 @@ export class RunView {
 
   constructor(openLine: OpenChannel, ports: ViewPorts) {
     this.ports = ports;
-    this.heard = {
+    this.listener = {
       ...ports,
       onFrame: (frame, outlook, settled) => this.hearFrame(frame, outlook, settled),
       onSlice: (slice) => {
@@ -74,7 +84,32 @@ export class RunView {
         ports.onReplaced();
       },
     };
-    this.client = new EngineClient(openLine, this.heard);
+    this.client = new EngineClient(openLine, this.listener);
+  }
+
+  /** The checkpoint of the previous run, if that is still on screen. Otherwise null. */
+  get tapeBefore(): RunCheckpoint | null {
+    return this.client.tapeBefore ?? this.outgoing;
+  }
+
+  /**
+   * Makes `client`, which has prefetched this checkpoint's run, the current one, and pauses the previous client.
+   * The caller gives that one a new listener. A `snapshot` is shown at once, so that the page renders only once.
+   */
+  switchTo(client: EngineClient, tape: RunCheckpoint, snapshot: PrefetchedSnapshot | null): void {
+    const previous = this.client;
+    this.outgoing = snapshot ? null : (this.tapeBefore ?? previous.tape);
+    this.client = client;
+    client.listener = this.listener;
+    client.watching = previous.watching;
+    client.focus = previous.focus;
+    client.show(tape, snapshot !== null);
+    previous.attend({ feed: false, inside: false });
+    previous.rest();
+    if (!snapshot) return;
+    this.listener.onLoaded(snapshot.scenario);
+    this.listener.onSlice(snapshot.slice);
+    this.listener.onFrame(snapshot.frame, snapshot.outlook, true);
   }
 
   get hasNews(): boolean {
@@ -112,6 +147,7 @@ export class RunView {
 
   private hearFrame(frame: Frame, outlook: Outlook, settled: boolean): void {
     this.outdated = false;
+    if (this.client.isShown) this.outgoing = null;
     if (settled) this.settledAt = frame.time;
     const { way: seek } = this;
     if (seek?.endsWith(frame.time, settled) === false) return;

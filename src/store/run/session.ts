@@ -114,7 +114,7 @@ export class RunSession {
 
   /** Replaces the current run with `run` at `playhead`. */
   load(run: Run, playhead: Micros, options: LoadOptions): void {
-    const before = this.client.tapeBefore ?? this.tape;
+    const before = this.view.tapeBefore ?? this.tape;
     const left = options.keep && before && saveBranch(before, before.playhead);
     const branches = left || (before?.branches ?? []);
     this.pacing.load(before?.run ?? null, run, playhead);
@@ -223,7 +223,7 @@ export class RunSession {
 
   /** Null unless another run is loading. Then holds the outgoing run, or null if there is none. */
   get leaving(): { readonly run: Run | null } | null {
-    return this.view.way?.anew === true ? { run: this.client.tapeBefore?.run ?? null } : null;
+    return this.view.way?.anew === true ? { run: this.view.tapeBefore?.run ?? null } : null;
   }
 
   /** Replaces the saved branches, such as after renaming or removing one. */

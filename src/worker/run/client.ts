@@ -20,19 +20,9 @@ import type {
   ToWorker,
 } from './messages.ts';
 import { SliceReceiver } from './slice-delta.ts';
+import { Watchdog } from './watchdog.ts';
 
-const SILENCE_MS = 2000;
-/** Extra timeout per operation, because a slow device takes seconds to report a long history. */
-const PER_OPERATION_MS = 0.1;
-/** Timeout while the worker is loading code: before its first message, or during a fetch. */
-const LOADING_MS = 15_000;
-const MOST_RESTARTS = 3;
 const FREE: Cost = { ms: 0, operations: 0, until: 0 };
-/**
- * A worker that has delivered frames for this long, or has finished simulating ahead, counts as healthy and resets
- * the restart count.
- */
-const HEALTHY_MS = 10_000;
 
 /** Client-side state of a run that the worker hosts. */
 interface Hosted {
@@ -47,12 +37,11 @@ interface Hosted {
 
 export class EngineClient {
   private readonly openChannel: OpenChannel;
-  private listener: EngineListener;
+  /** Receives the run's events. Whoever holds the client sets it: the view on screen, or a prefetched run. */
+  listener: EngineListener;
   private current: Hosted | null = null;
   /** The run still on screen while `current` loads. It stays paused in the worker, so it can resume at once. */
   private before: Hosted | null = null;
-  /** Like `before`, but for a run that another client hosts. */
-  private elsewhere: RunCheckpoint | null = null;
   private channel: WorkerChannel | null = null;
   /** Messages deferred until the next `watch`. Null means messages are posted immediately. */
   private unsent: Parameters<WorkerChannel['post']>[] | null = null;
@@ -63,11 +52,7 @@ export class EngineClient {
   /** True if the focus or the open panels changed after the pending frame was requested, so it is incomplete. */
   frameOvertaken = false;
   private loading = false;
-  private onWire = true;
-  private silentMs = 0;
-  private restarts = 0;
-  /** Visible time for which this worker has shown the run, excluding the time spent loading it. */
-  private shownMs = 0;
+  private readonly watchdog = new Watchdog();
   private spare: Float64Array | null = null;
   /** Must receive every run summary, even for a replaced run, because each may be a delta on the previous one. */
   private readonly slices = new SliceReceiver();
@@ -75,7 +60,7 @@ export class EngineClient {
   /** Unanswered queries about the current run, resent if the worker is replaced. */
   private readonly studies = new Map<RunQuery['kind'], RunQuery>();
   /** Which panels are open. Resent for every new worker and run. */
-  private watching = { feed: false, inside: false };
+  watching = { feed: false, inside: false };
   /** The service and key that the user chose to focus on, or null. Resent for every new worker and run. */
   focus: Scenario['shown'] | null = null;
 
@@ -95,7 +80,12 @@ export class EngineClient {
 
   /** The checkpoint of the previous run, if that is still on screen. Otherwise null. */
   get tapeBefore(): RunCheckpoint | null {
-    return this.before?.tape ?? this.elsewhere;
+    return this.before?.tape ?? null;
+  }
+
+  /** True once a complete frame of the current run has been shown. */
+  get isShown(): boolean {
+    return this.current?.shown === true;
   }
 
   private get runId(): number {
@@ -117,7 +107,7 @@ export class EngineClient {
     this.studies.clear();
     this.cost = FREE;
     if (!this.channel) {
-      this.restarts = 0;
+      this.watchdog.recovered();
       this.connect();
     }
     const { current, before } = this;
@@ -129,7 +119,7 @@ export class EngineClient {
       return;
     }
     // Do not retain a run with an unacknowledged intervention: it would reappear if the run resumed.
-    const retain = current?.shown === true && !this.acting;
+    const retain = this.isShown && !this.acting;
     if (current) this.post({ type: retain ? 'rest' : 'drop', runId: current.runId });
     if (retain) this.before = current;
     this.send(tape);
@@ -145,29 +135,17 @@ export class EngineClient {
     this.post({ type: 'rest', runId: this.runId });
   }
 
-  /** True if this client's frames would contain everything that another client's frames do. */
-  coversFramesOf({ watching, focus: looked }: EngineClient): boolean {
-    return !watching.feed && !watching.inside && looked === this.focus;
-  }
-
   /**
-   * Takes over from `other` with this checkpoint: swaps listeners and pauses `other`. If `isShown`, the page
-   * already has the frame, and posting is deferred until the next `watch`.
+   * Brings a prefetched run on screen at this checkpoint. If `isShown`, the page already has its frame, and messages
+   * wait for the next `watch` so that painting has the CPU. Otherwise the frame is requested at once.
    */
-  takeOverFrom(other: EngineClient, tape: RunCheckpoint, isShown: boolean): void {
+  show(tape: RunCheckpoint, isShown: boolean): void {
     if (isShown) this.unsent ??= [];
-    [this.listener, other.listener] = [other.listener, this.listener];
-    this.watching = other.watching;
-    this.focus = other.focus;
     this.dropBefore();
-    this.elsewhere = other.tapeBefore ?? other.tape;
     this.studies.clear();
     this.retape(tape);
-    // This worker already has the run, so it can build the frame while the page is still handling the click.
     if (isShown) this.hasShown();
     else this.askFrame(tape.playhead, true);
-    other.attend({ feed: false, inside: false });
-    other.rest();
   }
 
   /**
@@ -238,16 +216,12 @@ export class EngineClient {
 
   /** Watchdog tick for `elapsedMs` of visible time: flushes deferred messages and replaces a silent worker. */
   watch(elapsedMs: number): void {
-    const { current, unsent } = this;
+    const { unsent } = this;
     this.unsent = null;
     for (const args of unsent ?? []) this.post(...args);
-    if (current?.shown) this.shownMs += elapsedMs;
-    if (!this.asking && !this.acting) return;
-    this.silentMs += elapsedMs;
-    const allowedMs = this.onWire
-      ? LOADING_MS
-      : SILENCE_MS + PER_OPERATION_MS * this.cost.operations;
-    if (this.silentMs > allowedMs) this.replace();
+    if (this.isShown) this.watchdog.ran(elapsedMs);
+    const isWaiting = this.asking || this.acting;
+    if (isWaiting && this.watchdog.timesOut(elapsedMs, this.cost.operations)) this.replace();
   }
 
   close(): void {
@@ -262,12 +236,11 @@ export class EngineClient {
 
   private dropBefore(): void {
     if (this.before) this.post({ type: 'drop', runId: this.before.runId });
-    this.before = this.elsewhere = null;
+    this.before = null;
   }
 
   private connect(): void {
-    this.onWire = true;
-    this.shownMs = 0;
+    this.watchdog.started();
     this.unsent = null;
     try {
       const channel = this.openChannel(
@@ -309,7 +282,7 @@ export class EngineClient {
     this.answered = this.question;
     this.frameAsked = false;
     this.loading = true;
-    this.silentMs = 0;
+    this.watchdog.restartTimeout();
     this.post(message);
     if (this.focus) this.lookAt(this.focus);
     if (this.watching.feed) this.postWatch(true);
@@ -320,7 +293,7 @@ export class EngineClient {
     this.channel?.close();
     this.channel = null;
     this.spare = null;
-    if (++this.restarts > MOST_RESTARTS) {
+    if (!this.watchdog.mayRestart()) {
       this.listener.onTrouble('crashed', 'worker');
       return;
     }
@@ -334,9 +307,8 @@ export class EngineClient {
   }
 
   private onMessage(message: FromWorker): void {
-    this.silentMs = 0;
     // Also applies to a fetch for a replaced run, because the current run waits behind it.
-    this.onWire = message.type === 'fetching';
+    this.watchdog.heard(message.type === 'fetching');
     const slice = message.type === 'frame' && message.slice && this.slices.unpack(message.slice);
     const { current } = this;
     if (!current || message.runId !== current.runId) return;
@@ -382,8 +354,8 @@ export class EngineClient {
     this.frameAsked = false;
     const frame = decodeFrame(message.block);
     this.cost = message.cost;
-    if (message.outlook.until >= frame.time + AHEAD || this.shownMs >= HEALTHY_MS)
-      this.restarts = 0;
+    if (message.outlook.until >= frame.time + AHEAD || this.watchdog.hasRunLong)
+      this.watchdog.recovered();
     this.spare = message.block;
     const frontier = Math.max(current.tape.frontier, frame.time);
     current.tape = { ...current.tape, playhead: frame.time, frontier };

@@ -1,0 +1,55 @@
+const SILENCE_MS = 2000;
+/** Extra timeout per operation, because a slow device takes seconds to report a long history. */
+const PER_OPERATION_MS = 0.1;
+/** Timeout while the worker is loading code: before its first message, or during a fetch. */
+const LOADING_MS = 15_000;
+const MOST_RESTARTS = 3;
+/** A worker that has delivered frames for this long counts as healthy. */
+const HEALTHY_MS = 10_000;
+
+/** Decides when a silent worker is replaced, and when to stop replacing it. Counts only time while the page is visible. */
+export class Watchdog {
+  private isLoadingCode = true;
+  private silentMs = 0;
+  private restarts = 0;
+  /** Time for which this worker has shown the run, excluding the time spent loading it. */
+  private shownMs = 0;
+
+  get hasRunLong(): boolean {
+    return this.shownMs >= HEALTHY_MS;
+  }
+
+  started(): void {
+    this.isLoadingCode = true;
+    this.shownMs = 0;
+  }
+
+  ran(elapsedMs: number): void {
+    this.shownMs += elapsedMs;
+  }
+
+  heard(isLoadingCode: boolean): void {
+    this.isLoadingCode = isLoadingCode;
+    this.restartTimeout();
+  }
+
+  restartTimeout(): void {
+    this.silentMs = 0;
+  }
+
+  /** Adds time spent waiting for a reply about a history of this many operations. True if it is now too long. */
+  timesOut(elapsedMs: number, operations: number): boolean {
+    this.silentMs += elapsedMs;
+    const allowedMs = this.isLoadingCode ? LOADING_MS : SILENCE_MS + PER_OPERATION_MS * operations;
+    return this.silentMs > allowedMs;
+  }
+
+  /** Counts a restart. False if there were too many since the worker last recovered. */
+  mayRestart(): boolean {
+    return ++this.restarts <= MOST_RESTARTS;
+  }
+
+  recovered(): void {
+    this.restarts = 0;
+  }
+}
