@@ -9,7 +9,6 @@ import { networkFile } from './src/build/network-file.ts';
 import { offline } from './src/build/offline.ts';
 import { oldBrowser } from './src/build/old-browser.ts';
 import { plainExports } from './src/build/plain-exports.ts';
-import { reactModules } from './src/build/react-modules.ts';
 import { SINGLE, singleConfig, singleFile } from './src/build/single-file.ts';
 import { BREAKPOINTS } from './src/ui/base/breakpoints.ts';
 
@@ -22,7 +21,7 @@ const APART = [
 
 const config: ViteUserConfig = {
   base: './',
-  plugins: [react(), reactModules(), firstFramePlugin(), oldBrowser(), plainExports()],
+  plugins: [react(), firstFramePlugin(), oldBrowser(), plainExports()],
   css: { postcss: { plugins: [customMedia(BREAKPOINTS)] } },
   worker: { format: 'es' },
   build: {
