@@ -1,4 +1,4 @@
-/** Flags every start of Chromium needs in containers without a GPU or a sandbox. */
+/** Flags every start of Chromium needs in containers without a GPU. */
 export declare const CHROMIUM_ARGUMENTS: string[];
 /** Path of a Chromium, or null. */
 export declare function findChromium(): string | null;

@@ -22,10 +22,11 @@ const MAC = [
   '/Applications/Chromium.app/Contents/MacOS/Chromium',
 ];
 
-/** Flags that Chromium needs in containers without a GPU or a sandbox. */
+/** Flags that Chromium needs in containers without a GPU. */
 export const CHROMIUM_ARGUMENTS = [
   '--headless',
-  '--no-sandbox',
+  // Chromium refuses to start its sandbox as root.
+  ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []),
   '--disable-gpu',
   '--disable-quic',
   '--no-first-run',
@@ -101,11 +102,11 @@ function install(names, say) {
 }
 
 /**
- * Like `findChromium`, but first tries to install the headless shell if it is missing.
+ * Like `findChromium`, but first tries to install the headless shell if there is no Chromium.
  * @param {(line: string) => void} say
  */
 export function findOrInstallChromium(say) {
-  if (!onPath(SHELLS) && !process.env['CHROMIUM_PATH']) install('chromium-headless-shell', say);
+  if (!findChromium() && !process.env['CHROMIUM_PATH']) install('chromium-headless-shell', say);
   return findChromium();
 }
 

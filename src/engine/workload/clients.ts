@@ -18,7 +18,8 @@ import type {
   Replacement,
 } from '../model.ts';
 import { History } from '../history/recorder.ts';
-import { intBetween, drawOperation, firstArrival, nextArrival } from './schedule.ts';
+import { uniformInteger } from '../kernel/random.ts';
+import { drawOperation, firstArrival, nextArrival } from './schedule.ts';
 import type { OpenLoop } from './schedule.ts';
 
 /** A client's settings, with ids resolved to indexes. */
@@ -183,7 +184,7 @@ export class SimulatedClients implements ClientPort {
   private tryAgain(now: Micros, client: ClientId, open: OpenOperation, out: ClientOut): boolean {
     if (open.attempts > this.config(client).retries) return false;
     const draw = out.draw('backoff', client, open.ordinal * 64 + open.attempts);
-    const againAt = now + intBetween(BACKOFF_MIN, BACKOFF_MAX, draw);
+    const againAt = now + uniformInteger(BACKOFF_MIN, BACKOFF_MAX, draw);
     if (againAt >= open.deadline) return false;
     open.againAt = againAt;
     out.setAlarm(client, againAt, tokenOf('retry', open.ordinal));

@@ -2,6 +2,7 @@
  * Open-loop arrivals. The time, kind, key and amount of a client's operation i depend only on (client, i), so
  * every mode gets the same workload.
  */
+import { uniformInteger } from '../kernel/random.ts';
 import type { ClientId, Key, Micros, Operation } from '../model.ts';
 
 /** Structurally identical to `Workload` in the scenario types. */
@@ -34,17 +35,12 @@ export interface OpenLoop {
 /** A stateless random number in [0, 1), determined by its arguments. */
 export type Draw = (purpose: string, client: ClientId, ordinal: number) => number;
 
-/** Maps a random number in [0, 1) to an integer in [min, max]. */
-export function intBetween(min: number, max: number, draw: number): number {
-  return min + Math.floor(draw * (max - min + 1));
-}
-
 /** Time of the first operation: random within `gapMax` of the start, to stagger clients. */
 export function firstArrival(workload: OpenLoop, client: ClientId, draw: Draw): Micros {
   return after(
     workload,
     workload.start,
-    intBetween(0, workload.gapMax, draw('arrival', client, 0)),
+    uniformInteger(0, workload.gapMax, draw('arrival', client, 0)),
   );
 }
 
@@ -59,7 +55,7 @@ export function nextArrival(
   return after(
     workload,
     at,
-    intBetween(workload.gapMin, workload.gapMax, draw('gap', client, i + 1)),
+    uniformInteger(workload.gapMin, workload.gapMax, draw('gap', client, i + 1)),
   );
 }
 
@@ -82,7 +78,7 @@ function rushed(
 
 /** Maps a random number in [0, 1) to a key index. Integer weights keep this exact on every platform. */
 function pick({ keys, weights }: OpenLoop, draw: number): number {
-  if (weights === undefined) return intBetween(0, keys.length - 1, draw);
+  if (weights === undefined) return uniformInteger(0, keys.length - 1, draw);
   let sums = summed.get(weights);
   let total = 0;
   if (!sums) summed.set(weights, (sums = weights.map((weight) => (total += weight))));
@@ -129,7 +125,7 @@ export function drawOperation(
   const key = keys[position];
   if (key === undefined) throw new Error(`client ${client} has a workload without keys`);
   if (draw('kind', client, i) < workload.readShare) return plainOperation(keys, position, null);
-  const amount = intBetween(workload.payMin, workload.payMax, draw('amount', client, i));
+  const amount = uniformInteger(workload.payMin, workload.payMax, draw('amount', client, i));
   if (workload.blind) {
     const removes = draw('remove', client, i) < (workload.removeShare ?? 0);
     const data = workload.writesTime ? Math.floor(now / 1000) : amount;
@@ -137,7 +133,7 @@ export function drawOperation(
   }
   if (workload.payees) {
     const to =
-      workload.payees[intBetween(0, workload.payees.length - 1, draw('payee', client, i))]!;
+      workload.payees[uniformInteger(0, workload.payees.length - 1, draw('payee', client, i))]!;
     return { f: 'update', key, change: { kind: 'act', name: 'pay-to', fields: { to, amount } } };
   }
   if (workload.change === 'add') return { f: 'update', key, change: { kind: 'add', amount } };
