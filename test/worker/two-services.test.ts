@@ -1,7 +1,11 @@
-import { expect, test } from 'vitest';
+import { describe, expect, test } from 'vitest';
 import { ENGINE_REVISION, builtIn, createSimulation } from '../../src/engine/index.ts';
-import type { Run, Scenario } from '../../src/engine/index.ts';
+import type { Run, Scenario, ServiceSettings } from '../../src/engine/index.ts';
+import { levelsOf } from '../../src/worker/run/groups.ts';
+import { RunHost } from '../../src/worker/run/run-host.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
+import { runOf } from '../engine/runs.ts';
+import { checkpointAt } from './opening-run.ts';
 
 const mumbai = builtIn('mumbai')!;
 const scenario: Scenario = {
@@ -32,4 +36,42 @@ test('a client of a second wallet service gets a phone and its operations are li
   expect(phones.map(({ client }) => client)).toEqual(['asha', 'ravi', 'zoya']);
   expect(phones.at(-1)).toMatchObject({ key: 'nest', balance: 700 });
   expect(operations).toMatchObject([{ service: 'savings', outcome: 'ok' }]);
+});
+
+describe('with the focus on the second service', () => {
+  const main = mumbai.services['main']!;
+  const hosts = main.hosts.slice(0, 3);
+  const shown = { service: 'savings', key: 'nest' };
+  const withSavings = (changes: Partial<ServiceSettings>): Scenario => ({
+    ...scenario,
+    services: { main, savings: { ...scenario.services['savings']!, ...changes } },
+  });
+
+  test('the inspector shows that service’s replicas, even if the run is paused', () => {
+    const clients = scenario.clients.map((one) =>
+      one.id === 'zoya' ? { ...one, host: hosts[0]! } : one,
+    );
+    const run = runOf({ scenario: { ...withSavings({ hosts, mode: 'ap' }), clients } });
+    let wallMs = 0;
+    const host = new RunHost(checkpointAt(run), { createSimulation, wallMs: () => wallMs });
+    const inspected = () => {
+      wallMs += 1000;
+      const { replicas = [] } = host.frame(0, Infinity).inside ?? {};
+      return replicas.map((one) => [one.host, one.inside?.protocol]);
+    };
+    host.inspect(true);
+    expect(inspected()).toEqual(main.hosts.map((id) => [id, 'raft']));
+    host.lookAt(shown);
+    expect(inspected()).toEqual(hosts.map((id) => [id, 'dynamo']));
+  });
+
+  test('quorums are counted among that service’s hosts', () => {
+    const { write } = levelsOf({ ...withSavings({ hosts }), shown }, 'tunable');
+    expect(write.of).toBe(3);
+  });
+
+  test('quorums leave out that service’s outside coordinators', () => {
+    const outside = withSavings({ dynamo: { coordinator: 'outside' } });
+    expect(levelsOf({ ...outside, shown }, 'tunable').write.of).toBe(main.hosts.length - 1);
+  });
 });

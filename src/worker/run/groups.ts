@@ -75,9 +75,11 @@ function levelSize(level: ConsistencyLevelName | number, of: number): number {
 const isLocal = (level: ConsistencyLevelName | number): boolean =>
   level === 'LOCAL_ONE' || level === 'LOCAL_QUORUM';
 
-/** Returns the hosts that may store replicas: all, or with outside coordinators only those without clients. */
-function storingHosts({ services, clients }: Scenario): readonly string[] {
-  const [[id, { hosts, dynamo }]] = Object.entries(services) as [[string, ServiceSettings]];
+/** Returns the focused service's hosts that may store replicas: all, or with outside coordinators only those without clients. */
+function storingHosts(scenario: Scenario): readonly string[] {
+  const { clients } = scenario;
+  const { service: id, settings } = focusOf(scenario);
+  const { hosts, dynamo } = settings;
   if (dynamo?.coordinator !== 'outside') return hosts;
   const asked = new Set(clients.flatMap(({ service, host }) => (service === id ? [host] : [])));
   return hosts.filter((host) => !asked.has(host));

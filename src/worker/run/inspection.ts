@@ -1,13 +1,17 @@
 import type { OperationId, OperationRecord, Simulation } from '../../engine/index.ts';
+import { focusOf } from './focus.ts';
 import type { ServiceInspection } from './slice-types.ts';
 
-/** Snapshots the replicas' internal state at the simulation's current time, without side effects. */
-export function takeInspection(simulation: Simulation): ServiceInspection {
+/** Snapshots the internal state of the focused service's replicas, without side effects. */
+export function takeInspection(
+  simulation: Simulation,
+  scenario = simulation.scenario,
+): ServiceInspection {
+  const focused = Object.keys(scenario.services).indexOf(focusOf(scenario).service);
   const replicas = simulation.replicas
-    // The inspector shows only the first service.
-    .filter(({ service }) => service === 0)
+    .filter(({ service }) => service === focused)
     .map(({ slot, host, up, synced }) => ({
-      host: simulation.scenario.hosts[host]?.id ?? '',
+      host: scenario.hosts[host]?.id ?? '',
       up,
       synced,
       inside: simulation.inside(slot) ?? null,

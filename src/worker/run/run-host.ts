@@ -66,7 +66,9 @@ export class RunHost {
   private keyframes: Keyframes;
   private readonly horizon = new Horizon();
   private readonly feed = new PanelSampler((simulation) => simulation.chronicle);
-  private readonly inside = new PanelSampler(takeInspection);
+  private readonly inside = new PanelSampler((simulation) =>
+    takeInspection(simulation, this.focusedScenario),
+  );
   private slices = new SliceThrottle();
   /** The page's focus, if it overrides the scenario's. */
   private focus: Scenario['shown'] | null = null;
@@ -172,6 +174,7 @@ export class RunHost {
   lookAt(focus: Scenario['shown'] | null): void {
     this.focus = focus;
     this.slices.forget();
+    this.inside.forget();
   }
 
   /** Sets whether frames include the event log. */
