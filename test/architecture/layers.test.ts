@@ -44,6 +44,7 @@ test.each([
   ['store/run/a.ts', '../app/b.ts'],
   ['store/run/a.ts', 'react'],
   ['ui/map/a.ts', '../../worker/run/b.ts'],
+  ['worker/client/a.ts', '../run/b.ts'],
   ['ui/protocols/raft/a.ts', '../dynamo/b.ts'],
 ])('%s may not import %s', (file, path) => {
   expect(forbidden(file, `import { x } from '${path}';`)).toHaveLength(1);

@@ -91,9 +91,11 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   'render/': ['atlas/', 'd3', 'topojson-client'],
   ...ordered(
     'worker',
-    ['base', 'run', 'check', 'batch', 'space-time'],
+    ['base', 'shared', 'run', 'check', 'batch', 'space-time'],
     [...ENGINE, 'history-io/', 'scenario-io/'],
   ),
+  // The main thread's client never imports the code that runs in the worker.
+  'worker/client/': [...ENGINE, 'worker/base/', 'worker/shared/'],
   ...ordered(
     'store',
     ['state', 'run', 'opening', 'compare', 'persistence', 'jobs', 'lesson', 'editor', 'app'],
@@ -113,6 +115,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'cli/*.ts',
     'engine/kernel/',
     'engine/history/',
+    'worker/shared/',
     'worker/run/',
     '../test/',
     'playwright',

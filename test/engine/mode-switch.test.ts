@@ -15,7 +15,7 @@ import type { RaftState } from '../../src/engine/protocol/raft/state.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { fullEngineParts } from '../../src/engine/scenario/parts.ts';
 import type { FullEngineParts } from '../../src/engine/scenario/plain-parts.ts';
-import { groupsIn } from '../../src/worker/run/groups.ts';
+import { groupsIn } from '../../src/worker/shared/groups.ts';
 import { ISLAND, check, ms, pay, runOf, simulated } from './runs.ts';
 
 const SOUTH = [0, 1];

@@ -6,7 +6,7 @@ import { BUILT_IN_SYSTEMS, casesOf, evaluate, runOf } from '../../src/engine/int
 import { CASES_MAX } from '../../src/engine/reading/cases.ts';
 import { isRegisterAt } from '../../src/engine/scenario/key-operations.ts';
 import type { Setup } from '../../src/engine/systems/system.ts';
-import { focusOptions } from '../../src/worker/run/focus.ts';
+import { focusOptions } from '../../src/worker/shared/focus.ts';
 
 const SECOND = 1_000_000;
 const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);

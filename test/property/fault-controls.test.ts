@@ -17,7 +17,7 @@ import { layOut } from '../../src/render/layout.ts';
 import { fibresUnder } from '../../src/render/fault-marks.ts';
 import { loadFaultMessages } from '../../src/i18n/catalogues.ts';
 import { LANGUAGE_CHOICES, loadWords } from '../../src/i18n/load.ts';
-import type { UntimedIntervention } from '../../src/worker/run/messages.ts';
+import type { UntimedIntervention } from '../../src/worker/shared/messages.ts';
 
 const HOSTS = mumbai.hosts.map(({ id }) => id);
 const PAIRS = HOSTS.flatMap((a) =>

@@ -4,7 +4,7 @@ import type { Intervention } from '../../src/engine/index.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { STANDING, slowMotionFactor, lastChange, nextPace } from '../../src/store/run/pace.ts';
 import type { Pace, PaceInput } from '../../src/store/run/pace.ts';
-import type { Outlook } from '../../src/worker/run/messages.ts';
+import type { Outlook } from '../../src/worker/shared/messages.ts';
 
 const QUIET: Outlook = {
   until: 10_000_000,

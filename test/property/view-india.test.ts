@@ -16,7 +16,7 @@ import { distance, insidePolygon, overlaps } from '../../src/render/geometry.ts'
 import { layOut } from '../../src/render/layout.ts';
 import { straightStroke } from '../../src/render/straight-stroke.ts';
 import { washesOf } from '../../src/render/wash.ts';
-import { groupsOf } from '../../src/worker/run/groups.ts';
+import { groupsOf } from '../../src/worker/shared/groups.ts';
 
 const atlas = countryAtlasOf(india);
 const CITIES = ['mumbai', 'delhi', 'bengaluru'];

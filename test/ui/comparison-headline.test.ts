@@ -5,7 +5,7 @@ import { availabilityBars } from '../../src/ui/page/compare/comparison.ts';
 import { headlineOf } from '../../src/ui/page/compare/headline.ts';
 import { loadCompareMessages } from '../../src/i18n/catalogues.ts';
 import { loadWords } from '../../src/i18n/load.ts';
-import { metricsOf } from '../../src/worker/run/metrics.ts';
+import { metricsOf } from '../../src/worker/shared/metrics.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
 import { ISLAND, pay, simulated } from '../engine/runs.ts';
 import { runOf } from './runs.ts';

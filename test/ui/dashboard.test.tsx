@@ -7,7 +7,7 @@ import { builtIn, createSimulation } from '../../src/engine/index.ts';
 import type { Intervention, Mode, Run } from '../../src/engine/index.ts';
 import { availabilityText } from '../../src/ui/text/figures.ts';
 import { exactSeconds } from '../../src/i18n/format.ts';
-import { measureMetrics } from '../../src/worker/run/metrics.ts';
+import { measureMetrics } from '../../src/worker/shared/metrics.ts';
 import { renderApp } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
 import { ISLAND, ms, pay, runOf } from './runs.ts';

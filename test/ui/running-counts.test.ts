@@ -12,8 +12,8 @@ import {
 } from '../../src/ui/text/evidence.ts';
 import { en } from '../../src/i18n/en.ts';
 import { RunHost } from '../../src/worker/run/run-host.ts';
-import { SliceReceiver, SliceSender } from '../../src/worker/run/slice-delta.ts';
-import type { RunSummary } from '../../src/worker/run/slice-types.ts';
+import { SliceReceiver, SliceSender } from '../../src/worker/shared/slice-delta.ts';
+import type { RunSummary } from '../../src/worker/shared/slice-types.ts';
 import { ISLAND, check, ms, pay, runOf } from '../engine/runs.ts';
 
 /** A run with 40 clients on 3 wallets. `at` returns its summary as the page would receive it. */

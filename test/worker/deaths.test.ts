@@ -6,7 +6,7 @@ import * as fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Simulation } from '../../src/engine/index.ts';
-import type { UntimedIntervention } from '../../src/worker/run/messages.ts';
+import type { UntimedIntervention } from '../../src/worker/shared/messages.ts';
 import { ms } from '../engine/runs.ts';
 import { openAppHarness } from './app-harness.ts';
 import type { AppHarness, AppHarnessOptions } from './app-harness.ts';

@@ -1,8 +1,8 @@
 /** Each kind of fault through RunHost: summaries, frames, undo, redo and seeking. */
 import { expect, test, vi } from 'vitest';
 import { createSimulation, ENGINE_REVISION } from '../../src/engine/index.ts';
-import { decodeFrame } from '../../src/worker/run/frame.ts';
-import type { UntimedIntervention } from '../../src/worker/run/messages.ts';
+import { decodeFrame } from '../../src/worker/shared/frame.ts';
+import type { UntimedIntervention } from '../../src/worker/shared/messages.ts';
 import { RunHost } from '../../src/worker/run/run-host.ts';
 
 vi.setConfig({ testTimeout: 120_000 });

@@ -4,7 +4,7 @@ import { describe, expect, test, vi } from 'vitest';
 import { EVENT_LOG_LINES } from '../../src/engine/event-log/event-log.ts';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { DynamoInspection, LogEvent, Intervention, Run } from '../../src/engine/index.ts';
-import { FeedReceiver, FeedSender } from '../../src/worker/run/feed-delta.ts';
+import { FeedReceiver, FeedSender } from '../../src/worker/shared/feed-delta.ts';
 import { RunHost } from '../../src/worker/run/run-host.ts';
 import { simulated } from '../engine/runs.ts';
 import { OPENING_INTERVENTIONS, runWith, checkpointAt } from './opening-run.ts';

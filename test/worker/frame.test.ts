@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { decodeFrame, encodeFrame, frameLength } from '../../src/worker/run/frame.ts';
-import type { FlightFrame, Frame, ReplicaFrame } from '../../src/worker/run/frame.ts';
+import { decodeFrame, encodeFrame, frameLength } from '../../src/worker/shared/frame.ts';
+import type { FlightFrame, Frame, ReplicaFrame } from '../../src/worker/shared/frame.ts';
 
 const micros = fc.integer({ min: 0, max: 2 ** 40 });
 

@@ -11,10 +11,10 @@ import type {
   ServiceSettings,
 } from '../../src/engine/index.ts';
 import { createSimulation } from '../../src/engine/scenario/create.ts';
-import type { Group } from '../../src/worker/run/slice-types.ts';
+import type { Group } from '../../src/worker/shared/slice-types.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
 import { ms, pay, runOf, simulated } from '../engine/runs.ts';
-import { groupsIn, groupsOf, levelsOf, votesOf } from '../../src/worker/run/groups.ts';
+import { groupsIn, groupsOf, levelsOf, votesOf } from '../../src/worker/shared/groups.ts';
 
 const cut = (id: string): string[] => mumbai.cuts.find((named) => named.id === id)?.fibres ?? [];
 

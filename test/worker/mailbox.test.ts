@@ -2,10 +2,14 @@
 import { describe, expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Intervention, Run } from '../../src/engine/index.ts';
-import { EngineClient } from '../../src/worker/run/client.ts';
-import type { EngineListener } from '../../src/worker/run/listener.ts';
+import { EngineClient } from '../../src/worker/client/client.ts';
+import type { EngineListener } from '../../src/worker/client/listener.ts';
 import { openMailbox } from '../../src/worker/run/mailbox.ts';
-import type { FromWorker, UntimedIntervention, ToWorker } from '../../src/worker/run/messages.ts';
+import type {
+  FromWorker,
+  UntimedIntervention,
+  ToWorker,
+} from '../../src/worker/shared/messages.ts';
 import { runWith, checkpointAt } from './opening-run.ts';
 
 const plain = runWith('cp', []);

@@ -2,13 +2,13 @@
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Simulation } from '../../src/engine/index.ts';
-import { EngineClient } from '../../src/worker/run/client.ts';
-import type { EngineListener } from '../../src/worker/run/listener.ts';
+import { EngineClient } from '../../src/worker/client/client.ts';
+import type { EngineListener } from '../../src/worker/client/listener.ts';
 import { Keyframes } from '../../src/worker/run/keyframes.ts';
-import type { OpenChannel } from '../../src/worker/run/channel.ts';
-import { NUMBERS } from '../../src/worker/run/packed.ts';
+import type { OpenChannel } from '../../src/worker/client/channel.ts';
+import { NUMBERS } from '../../src/worker/shared/packed.ts';
 import { RunHost } from '../../src/worker/run/run-host.ts';
-import { SliceReceiver, SliceSender } from '../../src/worker/run/slice-delta.ts';
+import { SliceReceiver, SliceSender } from '../../src/worker/shared/slice-delta.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
 import { ISLAND, ms, runOf } from '../engine/runs.ts';
 import { checkpointAt } from './opening-run.ts';

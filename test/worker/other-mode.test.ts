@@ -8,7 +8,7 @@ import { withFocus, focusOptions } from '../../src/store/run/focus.ts';
 import { currentMode } from '../../src/store/run/main-service.ts';
 import { switched } from '../../src/store/run/tuning.ts';
 import type { Metrics, State } from '../../src/store/state/state.ts';
-import { measureMetrics, metricsOf } from '../../src/worker/run/metrics.ts';
+import { measureMetrics, metricsOf } from '../../src/worker/shared/metrics.ts';
 import { ms, runOf } from '../engine/runs.ts';
 import { openAppHarness } from './app-harness.ts';
 import type { AppHarness, AppHarnessOptions } from './app-harness.ts';

@@ -5,7 +5,7 @@ import { createSimulation } from '../../src/engine/index.ts';
 import { openFragment } from '../../src/store/persistence/documents.ts';
 import { setIntervention } from '../../src/store/run/fault-settings.ts';
 import type { UntimedIntervention } from '../../src/store/state/state.ts';
-import { repairInterventions } from '../../src/worker/run/repair-all.ts';
+import { repairInterventions } from '../../src/worker/shared/repair-all.ts';
 import { openAppHarness } from './app-harness.ts';
 import type { AppHarness } from './app-harness.ts';
 

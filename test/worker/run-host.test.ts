@@ -7,8 +7,8 @@ import {
   plainRaft,
 } from '../../src/engine/index.ts';
 import type { Run } from '../../src/engine/index.ts';
-import { decodeFrame } from '../../src/worker/run/frame.ts';
-import type { UntimedIntervention } from '../../src/worker/run/messages.ts';
+import { decodeFrame } from '../../src/worker/shared/frame.ts';
+import type { UntimedIntervention } from '../../src/worker/shared/messages.ts';
 import { RunHost } from '../../src/worker/run/run-host.ts';
 import { ISLAND, simulated } from '../engine/runs.ts';
 import { OPENING_INTERVENTIONS, runWith, checkpointAt } from './opening-run.ts';

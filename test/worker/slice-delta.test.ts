@@ -11,10 +11,10 @@ import type {
 } from '../../src/engine/index.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import { initialSummary } from '../../src/store/run/initial.ts';
-import { NUMBERS, Packer, Unpacker } from '../../src/worker/run/packed.ts';
-import { SliceReceiver, SliceSender } from '../../src/worker/run/slice-delta.ts';
-import type { SliceDelta } from '../../src/worker/run/slice-delta.ts';
-import type { RunSummary } from '../../src/worker/run/slice-types.ts';
+import { NUMBERS, Packer, Unpacker } from '../../src/worker/shared/packed.ts';
+import { SliceReceiver, SliceSender } from '../../src/worker/shared/slice-delta.ts';
+import type { SliceDelta } from '../../src/worker/shared/slice-delta.ts';
+import type { RunSummary } from '../../src/worker/shared/slice-types.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
 import { ISLAND, ms, runOf } from '../engine/runs.ts';
 

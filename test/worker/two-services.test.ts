@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { ENGINE_REVISION, builtIn, createSimulation } from '../../src/engine/index.ts';
 import type { Run, Scenario, ServiceSettings } from '../../src/engine/index.ts';
-import { levelsOf } from '../../src/worker/run/groups.ts';
+import { levelsOf } from '../../src/worker/shared/groups.ts';
 import { RunHost } from '../../src/worker/run/run-host.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
 import { runOf } from '../engine/runs.ts';

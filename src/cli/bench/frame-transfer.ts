@@ -4,8 +4,8 @@
  */
 import { MODES, createSimulation, ENGINE_REVISION } from '../../engine/index.ts';
 import type { Mode } from '../../engine/index.ts';
-import { decodeFrame, encodeFrame } from '../../worker/run/frame.ts';
-import type { Frame } from '../../worker/run/frame.ts';
+import { decodeFrame, encodeFrame } from '../../worker/shared/frame.ts';
+import type { Frame } from '../../worker/shared/frame.ts';
 import { takePicture } from '../../worker/run/picture.ts';
 import { interleaved, measuredRow } from './rows.ts';
 import type { BenchRow } from './rows.ts';

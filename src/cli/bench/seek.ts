@@ -6,7 +6,7 @@ import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { createSimulation, ENGINE_REVISION, LIMITS } from '../../engine/index.ts';
 import type { Micros, Run } from '../../engine/index.ts';
-import { encodeFrame } from '../../worker/run/frame.ts';
+import { encodeFrame } from '../../worker/shared/frame.ts';
 import { takePicture } from '../../worker/run/picture.ts';
 import { RunHost, STRIDE } from '../../worker/run/run-host.ts';
 import { interleaved, measuredRow, timed } from './rows.ts';

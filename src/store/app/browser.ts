@@ -1,5 +1,5 @@
 /** Wires the app to the browser: animation frames, storage, the URL and the worker. */
-import { openWorker } from '../../worker/run/channel.ts';
+import { openWorker } from '../../worker/client/channel.ts';
 import type { App } from '../state/app.ts';
 import { createApp } from './create-app.ts';
 import type { AppPorts } from './ports.ts';

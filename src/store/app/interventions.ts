@@ -1,8 +1,8 @@
 /** Applies the user's interventions to the run in order, and shows a notice for each result. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { Change as Asked, InterventionRefusal, Replacement } from '../../engine/index.ts';
-import type { UntimedIntervention } from '../../worker/run/messages.ts';
-import { lastUndoGroup } from '../../worker/run/undo-group.ts';
+import type { UntimedIntervention } from '../../worker/shared/messages.ts';
+import { lastUndoGroup } from '../../worker/shared/undo-group.ts';
 import { CHANGES, isWaiting, focusOf } from '../run/focus.ts';
 import { stormy } from '../run/fault-status.ts';
 import type { Director } from '../opening/director.ts';

@@ -1,5 +1,5 @@
 /** The app's dependencies on its environment. */
-import type { OpenChannel } from '../../worker/run/channel.ts';
+import type { OpenChannel } from '../../worker/client/channel.ts';
 import type { Device } from '../compare/power-budget.ts';
 import type { LazyModule } from './lazy-module.ts';
 import type { Playground } from '../state/destinations.ts';

@@ -1,7 +1,7 @@
 /** Placeholder state for a run whose worker has not replied yet: its mode and settings, with no operations. */
 import { resolveScenario } from '../../engine/index.ts';
 import type { Micros, Run, Scenario } from '../../engine/index.ts';
-import { mainService } from '../../worker/run/groups.ts';
+import { mainService } from '../../worker/shared/groups.ts';
 import { initialSummary } from '../run/initial.ts';
 import { mainServiceOf } from '../run/main-service.ts';
 import type { State } from '../state/state.ts';

@@ -6,14 +6,14 @@ import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
 import { isSameExceptInterventions, isSameRun } from '../../engine/index.ts';
 import type { Micros, Run } from '../../engine/index.ts';
-import type { OpenChannel } from '../../worker/run/channel.ts';
-import { mainService } from '../../worker/run/groups.ts';
+import type { OpenChannel } from '../../worker/client/channel.ts';
+import { mainService } from '../../worker/shared/groups.ts';
 import type {
   Acted,
   UntimedIntervention,
   Outlook,
   RunCheckpoint,
-} from '../../worker/run/messages.ts';
+} from '../../worker/shared/messages.ts';
 import type { App } from '../state/app.ts';
 import { atRest } from './at-rest.ts';
 import { RunView } from '../run/run-view.ts';

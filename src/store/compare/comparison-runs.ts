@@ -4,8 +4,8 @@
  */
 import { isSameRun } from '../../engine/index.ts';
 import type { Micros, Run } from '../../engine/index.ts';
-import type { OpenChannel } from '../../worker/run/channel.ts';
-import type { UntimedIntervention, Outlook } from '../../worker/run/messages.ts';
+import type { OpenChannel } from '../../worker/client/channel.ts';
+import type { UntimedIntervention, Outlook } from '../../worker/shared/messages.ts';
 import type { App } from '../state/app.ts';
 import { COMPARED_MAX } from '../../share/others.ts';
 import { syncInterventions, syncComparedRun, hasSameScenario } from './sync-run.ts';

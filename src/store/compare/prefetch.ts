@@ -6,9 +6,9 @@
 import type { StoreApi } from 'zustand/vanilla';
 import { isSameExceptInterventions } from '../../engine/index.ts';
 import type { Run } from '../../engine/index.ts';
-import type { OpenChannel } from '../../worker/run/channel.ts';
-import type { RunCheckpoint } from '../../worker/run/messages.ts';
-import { metricsOf } from '../../worker/run/metrics.ts';
+import type { OpenChannel } from '../../worker/client/channel.ts';
+import type { RunCheckpoint } from '../../worker/shared/messages.ts';
+import { metricsOf } from '../../worker/shared/metrics.ts';
 import type { RunSession } from '../run/session.ts';
 import type { State } from '../state/state.ts';
 import { Alternatives } from './alternatives.ts';

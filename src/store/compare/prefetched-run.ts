@@ -1,11 +1,11 @@
 /** An off-screen run that follows the playhead in its own worker. */
 import { isSameExceptInterventions, isSameRun, sameUntil } from '../../engine/index.ts';
 import type { Micros, Run, Scenario } from '../../engine/index.ts';
-import { EngineClient } from '../../worker/run/client.ts';
-import type { EngineListener } from '../../worker/run/listener.ts';
-import type { OpenChannel } from '../../worker/run/channel.ts';
-import type { RunFailure } from '../../worker/run/messages.ts';
-import type { RunSummary } from '../../worker/run/slice-types.ts';
+import { EngineClient } from '../../worker/client/client.ts';
+import type { EngineListener } from '../../worker/client/listener.ts';
+import type { OpenChannel } from '../../worker/client/channel.ts';
+import type { RunFailure } from '../../worker/shared/messages.ts';
+import type { RunSummary } from '../../worker/shared/slice-types.ts';
 import { countAhead } from '../run/meter-counts.ts';
 import type { PrefetchedSnapshot, SliceOfRun } from '../run/run-view.ts';
 

@@ -12,8 +12,8 @@ import type {
   Run,
   Scenario,
 } from '../../engine/index.ts';
-import { mainService } from '../../worker/run/groups.ts';
-import { focusOf, focusOptions } from '../../worker/run/focus.ts';
+import { mainService } from '../../worker/shared/groups.ts';
+import { focusOf, focusOptions } from '../../worker/shared/focus.ts';
 import { openDiagramWorker } from '../../worker/space-time/client.ts';
 import type { OpenDiagramWorker, DiagramChannel } from '../../worker/space-time/client.ts';
 import type {

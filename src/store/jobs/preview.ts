@@ -5,11 +5,11 @@
 import type { Micros } from '../../engine/index.ts';
 import { runOf } from '../../engine/internal.ts';
 import type { SystemRecord } from '../../engine/internal.ts';
-import { EngineClient } from '../../worker/run/client.ts';
-import { openWorker } from '../../worker/run/channel.ts';
-import type { OpenChannel } from '../../worker/run/channel.ts';
-import type { Frame } from '../../worker/run/frame.ts';
-import type { RunSummary } from '../../worker/run/slice-types.ts';
+import { EngineClient } from '../../worker/client/client.ts';
+import { openWorker } from '../../worker/client/channel.ts';
+import type { OpenChannel } from '../../worker/client/channel.ts';
+import type { Frame } from '../../worker/shared/frame.ts';
+import type { RunSummary } from '../../worker/shared/slice-types.ts';
 import { OPENING_SEED } from '../run/first-run.ts';
 
 export type Previewed = Pick<RunSummary, 'cuts' | 'groups' | 'flows'> &

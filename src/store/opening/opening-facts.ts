@@ -3,7 +3,7 @@
  * true for any run. Manual operations are identified by phone and order.
  */
 import type { OperationId, OperationRecord, Scenario } from '../../engine/index.ts';
-import type { RunSummary } from '../../worker/run/slice-types.ts';
+import type { RunSummary } from '../../worker/shared/slice-types.ts';
 import type { OperationFact, OpeningFacts } from '../state/state.ts';
 
 /** Which half of the opening is playing: the first mode, or the replay in the other mode. */

@@ -3,8 +3,8 @@
  * time and any user action that it prompts for.
  */
 import type { Micros } from '../../engine/index.ts';
-import type { UntimedIntervention } from '../../worker/run/messages.ts';
-import type { RunSummary } from '../../worker/run/slice-types.ts';
+import type { UntimedIntervention } from '../../worker/shared/messages.ts';
+import type { RunSummary } from '../../worker/shared/slice-types.ts';
 import type { OpeningPrompt, Beat, OpeningFacts } from '../state/state.ts';
 
 const FIRST_AMOUNT = 100;

@@ -3,14 +3,14 @@
  * Time advances only through events.
  */
 import type { Micros, Mode, Scenario } from '../../engine/index.ts';
-import { groupsOf } from '../../worker/run/groups.ts';
-import type { UntimedIntervention } from '../../worker/run/messages.ts';
+import { groupsOf } from '../../worker/shared/groups.ts';
+import type { UntimedIntervention } from '../../worker/shared/messages.ts';
 import { NO_FACTS, updateOpeningFacts } from './opening-facts.ts';
 import type { OpeningPart } from './opening-facts.ts';
 import { ASHA_PAYS, IDLE_MS, OPENING_STEPS } from './opening-steps.ts';
 import { CURTAIN } from '../run/first-run.ts';
 import type { OpeningScriptStep } from './opening-steps.ts';
-import type { RunSummary } from '../../worker/run/slice-types.ts';
+import type { RunSummary } from '../../worker/shared/slice-types.ts';
 import type { OpeningPrompt, Notice, OpeningFacts } from '../state/state.ts';
 
 export { ASHA_AMOUNT } from './opening-steps.ts';

@@ -1,5 +1,5 @@
 /** Store fields derived from a run's checkpoint: the run, its branches, and undo and redo availability. */
-import type { RunCheckpoint } from '../../worker/run/messages.ts';
+import type { RunCheckpoint } from '../../worker/shared/messages.ts';
 import type { State } from '../state/state.ts';
 
 type CheckpointState = Pick<State, 'run' | 'branches' | 'frontier'> &

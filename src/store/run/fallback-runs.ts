@@ -1,5 +1,5 @@
 /** Runs to fall back to if the current one crashes. Each is tried once, and a fresh run comes last. */
-import type { RunCheckpoint } from '../../worker/run/messages.ts';
+import type { RunCheckpoint } from '../../worker/shared/messages.ts';
 
 export class FallbackRuns {
   /** Checkpoints from before the last load and before the last intervention. */

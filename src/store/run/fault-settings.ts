@@ -1,7 +1,7 @@
 /** Builds `set` interventions and computes a link's effective latency and loss. */
 import { STORM_LOSS, STORM_SLOWER, parseSetPath, setPath } from '../../engine/index.ts';
 import type { SetTarget, SetWhat, Fibre, FibreFault, Micros } from '../../engine/index.ts';
-import type { UntimedIntervention } from '../../worker/run/messages.ts';
+import type { UntimedIntervention } from '../../worker/shared/messages.ts';
 import { typicalLatency } from './pace.ts';
 
 /** Builds a `set` intervention, rounding loss to six decimals and times to whole microseconds. */

@@ -6,10 +6,10 @@ export {
   focusOf,
   withFocus,
   focusOptions,
-} from '../../worker/run/focus.ts';
-import type { Phone } from '../../worker/run/slice-types.ts';
+} from '../../worker/shared/focus.ts';
+import type { Phone } from '../../worker/shared/slice-types.ts';
 
 /** True if the phone is waiting for a reply, whether for the focused key or another. */
 export const isWaiting = ({ last, waits }: Phone): boolean => last?.outcome === null || !!waits;
 
-export type { StoredValueKind, Focus } from '../../worker/run/focus.ts';
+export type { StoredValueKind, Focus } from '../../worker/shared/focus.ts';

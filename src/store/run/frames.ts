@@ -1,5 +1,5 @@
 /** Holds a run's latest frame and notifies its renderers. */
-import type { Frame } from '../../worker/run/frame.ts';
+import type { Frame } from '../../worker/shared/frame.ts';
 
 type Listener = (frame: Frame) => void;
 

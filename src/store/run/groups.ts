@@ -7,5 +7,5 @@ export {
   mainService,
   enabledBugs,
   votesOf,
-} from '../../worker/run/groups.ts';
-export type { QuorumNeed } from '../../worker/run/groups.ts';
+} from '../../worker/shared/groups.ts';
+export type { QuorumNeed } from '../../worker/shared/groups.ts';

@@ -1,8 +1,8 @@
 /** Identifies a frame's messages so that interventions can target them. */
 import { kindOfMessage, nameOfMessage } from '../../engine/index.ts';
 import type { MessageAction, MessageName, Micros, Scenario } from '../../engine/index.ts';
-import type { FlightFrame, Frame } from '../../worker/run/frame.ts';
-import type { UntimedIntervention } from '../../worker/run/messages.ts';
+import type { FlightFrame, Frame } from '../../worker/shared/frame.ts';
+import type { UntimedIntervention } from '../../worker/shared/messages.ts';
 
 /** Messages of the user's operations first, then related ones, then background traffic. */
 const ORDER: readonly FlightFrame['weight'][] = ['hero', 'related', 'background'];

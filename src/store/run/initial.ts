@@ -1,10 +1,10 @@
 /** Initial state before the worker has replied: a fully connected, idle scenario. */
 import { ENGINE_REVISION, mumbai } from '../../engine/index.ts';
 import type { Mode, Run, Scenario, SessionStatus } from '../../engine/index.ts';
-import { groupsOf, mainService } from '../../worker/run/groups.ts';
-import { phoneKeyOf, focusOf } from '../../worker/run/focus.ts';
-import type { RunCheckpoint } from '../../worker/run/messages.ts';
-import type { Meters, RunSummary } from '../../worker/run/slice-types.ts';
+import { groupsOf, mainService } from '../../worker/shared/groups.ts';
+import { phoneKeyOf, focusOf } from '../../worker/shared/focus.ts';
+import type { RunCheckpoint } from '../../worker/shared/messages.ts';
+import type { Meters, RunSummary } from '../../worker/shared/slice-types.ts';
 import { CURTAIN, OPENING_SCENARIO, OPENING_SEED } from './first-run.ts';
 import { STANDING } from './pace.ts';
 import type { Preferences, State } from '../state/state.ts';

@@ -1,6 +1,6 @@
 /** Notices for an intervention that was applied, was undone, or would change nothing. */
 import type { Intervention } from '../../engine/index.ts';
-import type { UntimedIntervention } from '../../worker/run/messages.ts';
+import type { UntimedIntervention } from '../../worker/shared/messages.ts';
 import type { Notice } from '../state/state.ts';
 
 /** Interventions whose effect is visible on the page. All others need a notice. */

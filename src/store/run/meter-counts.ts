@@ -1,6 +1,6 @@
 /** Requests by site and replica, counted incrementally as the history grows. */
 import type { ClientId, Micros, OperationRecord } from '../../engine/index.ts';
-import type { RunSummary } from '../../worker/run/slice-types.ts';
+import type { RunSummary } from '../../worker/shared/slice-types.ts';
 import { isAnsweredOperation, leadingViolation, outcomesOf, witnessesOf } from './recounts.ts';
 import { RunningCount } from './running-count.ts';
 

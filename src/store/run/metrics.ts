@@ -1,3 +1,3 @@
 /** Re-exports the dashboard metrics for the UI. */
 export { latestPartition, overall, worstPlace } from '../../engine/index.ts';
-export { metricsOf } from '../../worker/run/metrics.ts';
+export { metricsOf } from '../../worker/shared/metrics.ts';

@@ -4,7 +4,7 @@
  * the worker has already simulated.
  */
 import type { Intervention, LatencySpec, Micros, Run, Scenario } from '../../engine/index.ts';
-import type { Outlook } from '../../worker/run/messages.ts';
+import type { Outlook } from '../../worker/shared/messages.ts';
 import { focusOf } from './focus.ts';
 import type { Speed } from '../state/state.ts';
 

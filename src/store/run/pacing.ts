@@ -1,7 +1,7 @@
 /** Converts elapsed real time to simulated time, using the rules in pace.ts. */
 import { LIMITS } from '../../engine/index.ts';
 import type { Intervention, Micros, Run, Scenario } from '../../engine/index.ts';
-import type { Outlook } from '../../worker/run/messages.ts';
+import type { Outlook } from '../../worker/shared/messages.ts';
 import { STANDING, lastChange, nextPace, modeAndSettingsKey, tempoOf } from './pace.ts';
 import type { Pace, Tempo } from './pace.ts';
 import type { Speed } from '../state/state.ts';

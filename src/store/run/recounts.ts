@@ -1,6 +1,6 @@
 /** Incremental history statistics that the dashboard and the map need on every update. */
 import type { FoundViolation, OperationRecord } from '../../engine/index.ts';
-import type { RunSummary } from '../../worker/run/slice-types.ts';
+import type { RunSummary } from '../../worker/shared/slice-types.ts';
 import { RunningCount } from './running-count.ts';
 
 type Operations = readonly OperationRecord[];

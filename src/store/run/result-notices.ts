@@ -1,7 +1,7 @@
 /** Notices shown after an intervention is applied or undone. Lazy-loaded. */
 import type { Intervention, Scenario } from '../../engine/index.ts';
-import type { UntimedIntervention } from '../../worker/run/messages.ts';
-import { lastUndoGroup } from '../../worker/run/undo-group.ts';
+import type { UntimedIntervention } from '../../worker/shared/messages.ts';
+import { lastUndoGroup } from '../../worker/shared/undo-group.ts';
 import { doneNotice } from './intervention-notices.ts';
 import { rerouteNotice } from './reroute.ts';
 import type { Notice } from '../state/state.ts';

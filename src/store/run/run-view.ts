@@ -2,12 +2,12 @@
  * Main-thread view of a worker's run: the latest frame, the lookahead, and state sent alongside frames. The
  * session drives one, and each compared run has its own.
  */
-import { EngineClient } from '../../worker/run/client.ts';
-import type { EngineListener } from '../../worker/run/listener.ts';
-import type { OpenChannel } from '../../worker/run/channel.ts';
+import { EngineClient } from '../../worker/client/client.ts';
+import type { EngineListener } from '../../worker/client/listener.ts';
+import type { OpenChannel } from '../../worker/client/channel.ts';
 import type { Micros, Run, Scenario } from '../../engine/index.ts';
-import type { Frame } from '../../worker/run/frame.ts';
-import type { Outlook, RunCheckpoint } from '../../worker/run/messages.ts';
+import type { Frame } from '../../worker/shared/frame.ts';
+import type { Outlook, RunCheckpoint } from '../../worker/shared/messages.ts';
 import type { RunSummary, State } from '../state/state.ts';
 import { Frames } from './frames.ts';
 import { PendingSeek } from './pending-seek.ts';

@@ -1,6 +1,6 @@
 /** The inputs and callbacks of a session. */
 import type { Micros, InterventionRefusal } from '../../engine/index.ts';
-import type { Outlook, RunCheckpoint } from '../../worker/run/messages.ts';
+import type { Outlook, RunCheckpoint } from '../../worker/shared/messages.ts';
 
 /** Constraints on playback other than the pause button. */
 export interface Limits {

@@ -4,11 +4,11 @@
  */
 import type { StoreApi } from 'zustand/vanilla';
 import type { Micros, Run, Scenario } from '../../engine/index.ts';
-import { saveBranch } from '../../worker/run/branches.ts';
-import type { EngineClient } from '../../worker/run/client.ts';
-import type { OpenChannel } from '../../worker/run/channel.ts';
-import type { Frame } from '../../worker/run/frame.ts';
-import { mainService } from '../../worker/run/groups.ts';
+import { saveBranch } from '../../worker/shared/branches.ts';
+import type { EngineClient } from '../../worker/client/client.ts';
+import type { OpenChannel } from '../../worker/client/channel.ts';
+import type { Frame } from '../../worker/shared/frame.ts';
+import { mainService } from '../../worker/shared/groups.ts';
 import { withFocus } from './focus.ts';
 import type {
   Acted,
@@ -16,8 +16,8 @@ import type {
   RunQueryResult,
   UntimedIntervention,
   RunCheckpoint,
-} from '../../worker/run/messages.ts';
-import type { Branch } from '../../worker/run/slice-types.ts';
+} from '../../worker/shared/messages.ts';
+import type { Branch } from '../../worker/shared/slice-types.ts';
 import { InterventionRetry } from './pending-intervention.ts';
 import { backAt, forgetWithRun } from './moments.ts';
 import { Pacing, RUN_END, hopTo } from './pacing.ts';

@@ -1,6 +1,6 @@
 /** The readings that mounted components want of one run, and when to ask its worker for them again. */
 import type { Micros } from '../../engine/index.ts';
-import type { RunQuery } from '../../worker/run/messages.ts';
+import type { RunQuery } from '../../worker/shared/messages.ts';
 import type { State, TimelineRequest } from '../state/state.ts';
 
 /** Of screen time, between two requests while the run plays. */

@@ -3,12 +3,12 @@
  * going through the store. React uses `useStore(app.store, state => state.beat)` and `app.actions.pay(...)`.
  */
 import type { StoreApi } from 'zustand/vanilla';
-import type { Frame } from '../../worker/run/frame.ts';
+import type { Frame } from '../../worker/shared/frame.ts';
 import type { Storage } from './storage.ts';
 import type { Actions, State } from './state.ts';
 
 /** Frame types, re-exported for renderers. */
-export type { FlightFrame, Frame, ReplicaFrame } from '../../worker/run/frame.ts';
+export type { FlightFrame, Frame, ReplicaFrame } from '../../worker/shared/frame.ts';
 
 export interface App {
   readonly store: StoreApi<State>;

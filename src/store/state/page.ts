@@ -1,7 +1,7 @@
 /** State types for panels and notices. */
 import type { FoundViolation, Micros, OperationRecord } from '../../engine/index.ts';
-import type { UntimedIntervention } from '../../worker/run/messages.ts';
-import type { Feed, ServiceInspection } from '../../worker/run/slice-types.ts';
+import type { UntimedIntervention } from '../../worker/shared/messages.ts';
+import type { Feed, ServiceInspection } from '../../worker/shared/slice-types.ts';
 import type { Panel } from './panels.ts';
 
 export type { Panel } from './panels.ts';

@@ -17,16 +17,17 @@ export type * from './run.ts';
 export type * from './time.ts';
 
 /** Worker types are re-exported because the UI imports only from the store. */
-export type * from '../../worker/run/slice-types.ts';
-export type { OperationDifference, ComparedOutcome } from '../../worker/run/differences.ts';
+export type * from '../../worker/shared/slice-types.ts';
 export type {
   Comparison,
   UntimedIntervention,
   TimelineCounts,
   Stepped,
-} from '../../worker/run/messages.ts';
-export type { Metrics, ShownPeriod, ShownSide } from '../../worker/run/metrics.ts';
-export type { StepKind } from '../../worker/run/steps.ts';
+  OperationDifference,
+  ComparedOutcome,
+  StepKind,
+} from '../../worker/shared/messages.ts';
+export type { Metrics, ShownPeriod, ShownSide } from '../../worker/shared/metrics.ts';
 
 export interface State
   extends Preferences, RunState, TimeState, OpeningState, PageState, DocumentState {}

@@ -1,9 +1,8 @@
 /** State and actions for the playhead, playback speed and saved branches. */
 import type { Intervention, Micros } from '../../engine/index.ts';
 import type { CaseGroup } from '../../engine/internal.ts';
-import type { Comparison, TimelineCounts, Stepped } from '../../worker/run/messages.ts';
-import type { Stride } from '../../worker/run/steps.ts';
-import type { Branch } from '../../worker/run/slice-types.ts';
+import type { Comparison, TimelineCounts, Stepped, Stride } from '../../worker/shared/messages.ts';
+import type { Branch } from '../../worker/shared/slice-types.ts';
 
 /** A request to the time machine. */
 export type TimelineRequest =

@@ -13,7 +13,7 @@ import type {
 import type { Explanation } from '../../history-io/explain.ts';
 import type { JudgedRecord } from '../../history-io/check.ts';
 import type { WrittenFormat } from '../../history-io/write.ts';
-import type { ListDelta } from '../run/slice-delta.ts';
+import type { ListDelta } from '../shared/slice-delta.ts';
 import type { ExplainedModelReport } from './explained-report.ts';
 import type { InvariantReport } from './invariant-results.ts';
 

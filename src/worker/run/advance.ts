@@ -4,9 +4,6 @@
  */
 import type { Intervention, Micros, Simulation } from '../../engine/index.ts';
 
-/** How far the simulation runs ahead of the playhead. */
-export const AHEAD: Micros = 5_000_000;
-
 /** Runs to `target`, applying each recorded intervention at its time. */
 export function advanceSimulation(
   simulation: Simulation,

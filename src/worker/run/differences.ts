@@ -2,20 +2,15 @@
  * Compares the outcomes of operations in two runs at the same time. Operations match by client, request and
  * invocation time, because one extra intervention shifts the ids.
  */
-import type { OperationId, OperationRecord, Outcome, Simulation } from '../../engine/index.ts';
-import { groupsIn } from './groups.ts';
+import type {
+  ComparedOutcome,
+  OperationDifference,
+  ComparedRunState,
+  Differences,
+} from '../shared/messages.ts';
+import type { OperationId, OperationRecord, Simulation } from '../../engine/index.ts';
+import { groupsIn } from '../shared/groups.ts';
 import { shownKey } from './picture.ts';
-
-/** An operation's outcome so far. `lost` means acknowledged, but no longer on any replica. */
-export type ComparedOutcome = Outcome | 'lost' | 'open' | 'absent';
-
-export interface OperationDifference {
-  /** The operation in this run, or null if it was never invoked here. */
-  readonly here: OperationRecord | null;
-  readonly there: OperationRecord | null;
-  /** The operation's outcome in each run. The two always differ. */
-  readonly fates: readonly [here: ComparedOutcome, there: ComparedOutcome];
-}
 
 /** A history up to some time, and the acknowledged writes lost by then. */
 export interface HistoryPrefix {
@@ -58,22 +53,6 @@ export function differingOperations(
       fates: [comparedOutcomeOf(a, here), comparedOutcomeOf(b, there)] as const,
     }))
     .filter(({ fates }) => fates[0] !== fates[1]);
-}
-
-/** Summary of one run in a comparison. */
-export interface ComparedRunState {
-  readonly contradictions: number;
-  readonly lost: number;
-  /** True if partitioned replicas have not converged yet, so that more writes may be lost. */
-  readonly apart: boolean;
-  /** By slot, each replica's value in rupees for the displayed key. Null if absent or the replica is down. */
-  readonly values: readonly (number | null)[];
-}
-
-export interface Differences {
-  readonly operations: readonly OperationDifference[];
-  readonly here: ComparedRunState;
-  readonly there: ComparedRunState;
 }
 
 /** Compares two simulations, which must be at the same simulated time. */

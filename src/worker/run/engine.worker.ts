@@ -1,7 +1,7 @@
 /** Entry point of the engine worker. The validation schema is lazy-loaded, since the opening does not need it. */
 import { holdLifeline } from '../base/lifeline.ts';
 import { openMailbox } from './mailbox.ts';
-import type { ToWorker } from './messages.ts';
+import type { ToWorker } from '../shared/messages.ts';
 
 declare const self: DedicatedWorkerGlobalScope;
 

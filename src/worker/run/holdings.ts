@@ -1,29 +1,9 @@
 /** What the map shows of the data beyond the value of one key: other services' signs, and what led to the value. */
+import type { ServiceSign, Holdings } from '../shared/slice-types.ts';
 import type { Key, OperationRecord, Scenario, Simulation } from '../../engine/index.ts';
 import type { FlowsSeen } from '../../engine/internal.ts';
-import { isFlow, valueKindOfKey } from './focus.ts';
-import type { StoredValueKind, Focus } from './focus.ts';
-
-/** The sign of a host that keeps a flow, or another service than the one that is looked at. */
-export interface ServiceSign {
-  readonly service: string;
-  readonly key: Key;
-  /** `unfinished`: the value counts the operations of a flow that have not ended. */
-  readonly kept: StoredValueKind | 'unfinished';
-  /** Null while the host is down. */
-  readonly value: number | null;
-}
-
-export interface Holdings {
-  /** By host. */
-  readonly serviceSigns?: Readonly<Record<string, ServiceSign>>;
-  /** By host, what the confirmed writes that were sent there add to the key. Only where writes add up. */
-  readonly contributions?: Readonly<Record<string, number>>;
-  /** By host, how far its value falls short of the confirmed writes, where the last second's do not explain that. */
-  readonly lacking?: Readonly<Record<string, number>>;
-  /** By host, the keys that are below zero there. */
-  readonly belowZero?: Readonly<Record<string, readonly Key[]>>;
-}
+import { isFlow, valueKindOfKey } from '../shared/focus.ts';
+import type { Focus } from '../shared/focus.ts';
 
 const SECOND = 1_000_000;
 

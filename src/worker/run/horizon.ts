@@ -3,7 +3,7 @@
  * messages starts or ends, the leader changes, or a planned intervention occurs. Has no effect on the run.
  */
 import type { Intervention, Micros, OperationId, Simulation } from '../../engine/index.ts';
-import type { Outlook } from './messages.ts';
+import type { Outlook } from '../shared/messages.ts';
 import { userOperationMap, servesUserOperation } from './picture.ts';
 
 /** A sorted set of times. */

@@ -10,7 +10,7 @@ import {
   plainRaft,
 } from '../../engine/index.ts';
 import type { Run, Simulation } from '../../engine/index.ts';
-import type { FromWorker, ToWorker } from './messages.ts';
+import type { FromWorker, ToWorker } from '../shared/messages.ts';
 import { serve } from './serve.ts';
 import type { ServePorts } from './serve.ts';
 

@@ -8,7 +8,7 @@ import type {
   Value,
   VersionId,
 } from '../../engine/index.ts';
-import type { Focus } from './focus.ts';
+import type { Focus } from '../shared/focus.ts';
 import { livingVersions, missedBy } from './versions.ts';
 
 /** Returns how long `known`, the client's last seen value, has missed an acknowledged write. Null if it is current. */

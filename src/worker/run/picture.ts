@@ -11,9 +11,9 @@ import type {
   Simulation,
   Value,
 } from '../../engine/index.ts';
-import { messageKind } from './frame.ts';
-import type { FlightFrame, Frame, ReplicaFrame, Weight } from './frame.ts';
-import { focusOf } from './focus.ts';
+import { messageKind } from '../shared/frame.ts';
+import type { FlightFrame, Frame, ReplicaFrame, Weight } from '../shared/frame.ts';
+import { focusOf } from '../shared/focus.ts';
 import { livingVersions, missedBy } from './versions.ts';
 
 /** How long a dropped message's cross stays on the map. In simulated time, so that seeking is reproducible. */

@@ -7,7 +7,7 @@ import type { CaseGroup, Reading } from '../../engine/internal.ts';
 import type { Micros, Run, Simulation } from '../../engine/index.ts';
 import { differences } from './differences.ts';
 import { createSimulation } from './full-engine.ts';
-import type { RunQueryResult, RunQuery, RunCheckpoint } from './messages.ts';
+import type { RunQueryResult, RunQuery, RunCheckpoint } from '../shared/messages.ts';
 import { OtherRunCache } from './other-runs.ts';
 import { shownKey } from './picture.ts';
 import { RunHost, STRIDE } from './run-host.ts';

@@ -1,8 +1,8 @@
 /** Finds the replicas that must refuse requests because the live replicas on their side form no quorum. */
 import type { Scenario, Simulation } from '../../engine/index.ts';
-import { hasVoterMajority, enabledBugs } from './groups.ts';
-import { focusOf } from './focus.ts';
-import type { Group, RunSummary } from './slice-types.ts';
+import { hasVoterMajority, enabledBugs } from '../shared/groups.ts';
+import { focusOf } from '../shared/focus.ts';
+import type { Group, RunSummary } from '../shared/slice-types.ts';
 
 export function refusingIn(
   simulation: Simulation,

@@ -18,20 +18,27 @@ import type {
   Scenario,
   Simulation,
 } from '../../engine/index.ts';
-import { AHEAD, advanceSimulation } from './advance.ts';
-import { endedBy, saveBranch } from './branches.ts';
-import { encodeFrame } from './frame.ts';
+import { AHEAD } from '../shared/messages.ts';
+import { advanceSimulation } from './advance.ts';
+import { endedBy, saveBranch } from '../shared/branches.ts';
+import { encodeFrame } from '../shared/frame.ts';
 import { Horizon } from './horizon.ts';
 import { takeInspection } from './inspection.ts';
 import { Keyframes } from './keyframes.ts';
 import { PanelSampler } from './panel-sampler.ts';
-import { withFocus } from './focus.ts';
-import { repairInterventions } from './repair-all.ts';
-import type { Acted, Cost, FrameAnswer, UntimedIntervention, RunCheckpoint } from './messages.ts';
+import { withFocus } from '../shared/focus.ts';
+import { repairInterventions } from '../shared/repair-all.ts';
+import type {
+  Acted,
+  Cost,
+  FrameAnswer,
+  UntimedIntervention,
+  RunCheckpoint,
+} from '../shared/messages.ts';
 import { takePicture } from './picture.ts';
 import { SliceThrottle } from './slice-throttle.ts';
-import type { Branch } from './slice-types.ts';
-import { lastUndoGroup } from './undo-group.ts';
+import type { Branch } from '../shared/slice-types.ts';
+import { lastUndoGroup } from '../shared/undo-group.ts';
 
 export interface HostPorts {
   readonly createSimulation: (run: Run) => Simulation;

@@ -3,7 +3,7 @@
  * messages; the entry point supplies the clock and the transport.
  */
 import type { Run, Simulation } from '../../engine/index.ts';
-import { FeedSender } from './feed-delta.ts';
+import { FeedSender } from '../shared/feed-delta.ts';
 import type {
   Acted,
   RunQueryResult,
@@ -11,11 +11,11 @@ import type {
   RunId,
   RunCheckpoint,
   ToWorker,
-} from './messages.ts';
-import { measureMetrics } from './metrics.ts';
-import type { Metrics } from './metrics.ts';
+} from '../shared/messages.ts';
+import { measureMetrics } from '../shared/metrics.ts';
+import type { Metrics } from '../shared/metrics.ts';
 import { RunHost } from './run-host.ts';
-import { SliceSender } from './slice-delta.ts';
+import { SliceSender } from '../shared/slice-delta.ts';
 import type { QueryRunner } from './queries.ts';
 
 export interface ServePorts {

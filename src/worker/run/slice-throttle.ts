@@ -1,6 +1,6 @@
 /** Throttles run summaries: one is sent if it changed or its hash is a second old, at most five times a second. */
 import type { Micros, Run, Scenario, Simulation } from '../../engine/index.ts';
-import type { RunSummary } from './slice-types.ts';
+import type { RunSummary } from '../shared/slice-types.ts';
 import { sliceKey, takeSlice } from './slice.ts';
 
 const SLICE_EVERY_MS = 200;

@@ -10,13 +10,13 @@ import type {
   Value,
 } from '../../engine/index.ts';
 import { asOf, skippedIn } from '../../engine/index.ts';
-import { groupsIn, mainService } from './groups.ts';
+import { groupsIn, mainService } from '../shared/groups.ts';
 import { holdingsOf } from './holdings.ts';
-import { isAbout, phoneKeyOf, focusOf, measuredPart } from './focus.ts';
-import type { Focus } from './focus.ts';
-import { shownPeriods } from './metrics.ts';
-import type { Phone, RunSummary } from './slice-types.ts';
-import { soldOf } from './sold.ts';
+import { isAbout, phoneKeyOf, focusOf, measuredPart } from '../shared/focus.ts';
+import type { Focus } from '../shared/focus.ts';
+import { shownPeriods } from '../shared/metrics.ts';
+import type { Phone, RunSummary } from '../shared/slice-types.ts';
+import { soldOf } from '../shared/sold.ts';
 import { outOfDate } from './out-of-date.ts';
 import { refusingIn } from './refusing.ts';
 

@@ -2,18 +2,9 @@
  * The times that the timeline steps between. Read from data that a simulation records anyway, so no observer is
  * needed.
  */
+import type { StepKind, Stride } from '../shared/messages.ts';
 import type { Intervention, Micros, Simulation } from '../../engine/index.ts';
 
-/**
- * Kinds of timeline step:
- * - event: any replica note, client request or reply, or fault
- * - decision: a reply or a change of leader
- * - fault: a fault begins or is repaired
- * - contradiction: a linearizability violation
- */
-export type StepKind = 'event' | 'decision' | 'fault' | 'contradiction';
-/** A step kind, or `told`: what a presenter would narrate (replies, faults, violations and user interventions). */
-export type Stride = StepKind | 'told';
 /** Step times by kind, up to the simulation's current time. */
 export type Steps = Readonly<Record<Stride, readonly Micros[]>>;
 

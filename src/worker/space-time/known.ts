@@ -9,7 +9,7 @@ import type {
 } from '../../engine/index.ts';
 import { operationsIn } from '../../engine/index.ts';
 import type { LoggedNote, Passage, RunLog } from '../../history-io/run-log.ts';
-import { isAbout, focusOf } from '../run/focus.ts';
+import { isAbout, focusOf } from '../shared/focus.ts';
 
 export interface Known {
   readonly until: Micros;

@@ -5,7 +5,7 @@ import type { Intervention, Mode, Run, Simulation } from '../../../src/engine/in
 import { MODE_PRESETS } from '../../../src/engine/protocol/modes.ts';
 import { fullEngineParts } from '../../../src/engine/scenario/parts.ts';
 import type { FullEngineParts } from '../../../src/engine/scenario/plain-parts.ts';
-import { groupsIn } from '../../../src/worker/run/groups.ts';
+import { groupsIn } from '../../../src/worker/shared/groups.ts';
 import { RunHost } from '../../../src/worker/run/run-host.ts';
 import { checkpointAt } from '../../worker/opening-run.ts';
 import { ISLAND, check, ms, pay, runOf } from '../runs.ts';

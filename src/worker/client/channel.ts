@@ -1,6 +1,6 @@
 import { closeWorker } from '../base/lifeline.ts';
 import { Worker } from '../base/trusted.ts';
-import type { FromWorker, ToWorker } from './messages.ts';
+import type { FromWorker, ToWorker } from '../shared/messages.ts';
 
 /** The page's connection to an engine worker. */
 export interface WorkerChannel {
@@ -16,7 +16,9 @@ export type OpenChannel = (
 
 /** Starts the real engine worker. Its URL is relative to this file, so the app works under any base path. */
 export const openWorker: OpenChannel = (onMessage, died) => {
-  const worker = new Worker(new URL('./engine.worker.ts', import.meta.url), { type: 'module' });
+  const worker = new Worker(new URL('../run/engine.worker.ts', import.meta.url), {
+    type: 'module',
+  });
   worker.addEventListener('message', (event: MessageEvent<FromWorker>) => onMessage(event.data));
   worker.addEventListener('error', died);
   return {

@@ -1,4 +1,5 @@
 /** Data that the worker sends to the page besides frames: the run summary, the event log and the inspection. */
+import type { StoredValueKind } from './focus.ts';
 import type {
   DisplayValue,
   LogEvent,
@@ -19,7 +20,6 @@ import type {
   Verdict,
 } from '../../engine/index.ts';
 import type { FlowsSeen } from '../../engine/internal.ts';
-import type { Holdings } from './holdings.ts';
 import type { ShownPeriod } from './metrics.ts';
 import type { StockSales } from './sold.ts';
 
@@ -175,4 +175,25 @@ export interface ServiceInspection {
   readonly replicas: readonly InspectedReplica[];
   /** The operations that the log entries, versions and hints refer to. */
   readonly operations: ReadonlyMap<OperationId, OperationRecord>;
+}
+
+/** The sign of a host that keeps a flow, or another service than the one that is looked at. */
+export interface ServiceSign {
+  readonly service: string;
+  readonly key: Key;
+  /** `unfinished`: the value counts the operations of a flow that have not ended. */
+  readonly kept: StoredValueKind | 'unfinished';
+  /** Null while the host is down. */
+  readonly value: number | null;
+}
+
+export interface Holdings {
+  /** By host. */
+  readonly serviceSigns?: Readonly<Record<string, ServiceSign>>;
+  /** By host, what the confirmed writes that were sent there add to the key. Only where writes add up. */
+  readonly contributions?: Readonly<Record<string, number>>;
+  /** By host, how far its value falls short of the confirmed writes, where the last second's do not explain that. */
+  readonly lacking?: Readonly<Record<string, number>>;
+  /** By host, the keys that are below zero there. */
+  readonly belowZero?: Readonly<Record<string, readonly Key[]>>;
 }

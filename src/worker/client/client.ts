@@ -3,13 +3,13 @@
  * time. If the worker dies or is silent for two seconds of visible time, it starts another from the checkpoint.
  */
 import type { Micros, Run, Scenario } from '../../engine/index.ts';
-import type { Branch } from './slice-types.ts';
-import { AHEAD } from './advance.ts';
-import { FeedReceiver } from './feed-delta.ts';
-import { decodeFrame } from './frame.ts';
+import type { Branch } from '../shared/slice-types.ts';
+import { AHEAD } from '../shared/messages.ts';
+import { FeedReceiver } from '../shared/feed-delta.ts';
+import { decodeFrame } from '../shared/frame.ts';
 import type { EngineListener } from './listener.ts';
 import type { WorkerChannel, OpenChannel } from './channel.ts';
-import { withFocus } from './focus.ts';
+import { withFocus } from '../shared/focus.ts';
 import type {
   Cost,
   FromWorker,
@@ -18,8 +18,8 @@ import type {
   RunQuery,
   RunCheckpoint,
   ToWorker,
-} from './messages.ts';
-import { SliceReceiver } from './slice-delta.ts';
+} from '../shared/messages.ts';
+import { SliceReceiver } from '../shared/slice-delta.ts';
 import { Watchdog } from './watchdog.ts';
 
 const FREE: Cost = { ms: 0, operations: 0, until: 0 };

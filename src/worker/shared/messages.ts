@@ -9,17 +9,20 @@ import type {
   InterventionRefusal,
   Run,
   Scenario,
+  OperationRecord,
+  Outcome,
 } from '../../engine/index.ts';
 import type { CaseGroup } from '../../engine/internal.ts';
-import type { Differences } from './differences.ts';
 import type { Branch, ServiceInspection, RunSummary } from './slice-types.ts';
 import type { FeedDelta } from './feed-delta.ts';
 import type { Metrics } from './metrics.ts';
 import type { SliceDelta } from './slice-delta.ts';
-import type { StepKind, Stride } from './steps.ts';
 
 /** Identifies a hosted run. An experiment has one to three. */
 export type RunId = number;
+
+/** How far the simulation runs ahead of the playhead. */
+export const AHEAD: Micros = 5_000_000;
 
 /** Everything needed to restore a run after a reload or a worker crash. */
 export interface RunCheckpoint {
@@ -255,3 +258,42 @@ export type FromWorker =
       readonly why: RunFailure;
       readonly detail: string;
     };
+
+/** An operation's outcome so far. `lost` means acknowledged, but no longer on any replica. */
+export type ComparedOutcome = Outcome | 'lost' | 'open' | 'absent';
+
+export interface OperationDifference {
+  /** The operation in this run, or null if it was never invoked here. */
+  readonly here: OperationRecord | null;
+  readonly there: OperationRecord | null;
+  /** The operation's outcome in each run. The two always differ. */
+  readonly fates: readonly [here: ComparedOutcome, there: ComparedOutcome];
+}
+
+/** Summary of one run in a comparison. */
+export interface ComparedRunState {
+  readonly contradictions: number;
+  readonly lost: number;
+  /** True if partitioned replicas have not converged yet, so that more writes may be lost. */
+  readonly apart: boolean;
+  /** By slot, each replica's value in rupees for the displayed key. Null if absent or the replica is down. */
+  readonly values: readonly (number | null)[];
+}
+
+export interface Differences {
+  readonly operations: readonly OperationDifference[];
+  readonly here: ComparedRunState;
+  readonly there: ComparedRunState;
+}
+
+/**
+ * Kinds of timeline step:
+ * - event: any replica note, client request or reply, or fault
+ * - decision: a reply or a change of leader
+ * - fault: a fault begins or is repaired
+ * - contradiction: a linearizability violation
+ */
+export type StepKind = 'event' | 'decision' | 'fault' | 'contradiction';
+
+/** A step kind, or `told`: what a presenter would narrate (replies, faults, violations and user interventions). */
+export type Stride = StepKind | 'told';

@@ -1,9 +1,9 @@
 /** Callbacks through which `EngineClient` reports a run's events to the page. */
 import type { Micros, Scenario } from '../../engine/index.ts';
-import type { Frame } from './frame.ts';
-import type { Acted, RunFailure, RunQueryResult, Outlook } from './messages.ts';
-import type { Metrics } from './metrics.ts';
-import type { Feed, ServiceInspection, RunSummary } from './slice-types.ts';
+import type { Frame } from '../shared/frame.ts';
+import type { Acted, RunFailure, RunQueryResult, Outlook } from '../shared/messages.ts';
+import type { Metrics } from '../shared/metrics.ts';
+import type { Feed, ServiceInspection, RunSummary } from '../shared/slice-types.ts';
 
 export interface EngineListener {
   readonly onLoaded: (scenario: Scenario) => void;
