@@ -26,6 +26,7 @@ const UI = [
   'i18n/',
   'render/',
   'store/',
+  'worker/shared/',
   'ui/*.css',
   'react',
   'react-dom',

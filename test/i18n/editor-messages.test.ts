@@ -1,6 +1,6 @@
 /** The scenario editor's messages in every language, including one problem of each kind. */
 import { describe, expect, it } from 'vitest';
-import type { Problem } from '../../src/store/editor/draft.ts';
+import type { Problem } from '../../src/engine/index.ts';
 import { openText } from '../../src/store/persistence/documents.ts';
 import { runOfDraft } from '../../src/store/editor/draft.ts';
 import { draftProblemText, refusalText } from '../../src/ui/text/problem-text.ts';

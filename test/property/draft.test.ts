@@ -1,7 +1,7 @@
 /** Editor drafts reproduce their source run, and no edit leaves a dangling reference. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { BUILT_IN, createSimulation } from '../../src/engine/index.ts';
+import { BUILT_IN, createSimulation, typicalOf } from '../../src/engine/index.ts';
 import type { Run, Scenario } from '../../src/engine/index.ts';
 import {
   builtInDraft,
@@ -14,7 +14,6 @@ import {
   readDraft,
   runOfDraft,
   smallDraft,
-  typicalOf,
   defaultLink,
 } from '../../src/store/editor/draft.ts';
 import { cutSides, newCut, syncCutSides, withSideName } from '../../src/store/editor/cuts.ts';

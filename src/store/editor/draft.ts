@@ -24,9 +24,6 @@ import { freshId } from './edits.ts';
 import type { Notice, TextFile } from '../state/state.ts';
 
 /** Re-exported for the UI, which may import only types from the engine. */
-export { CONSISTENCY_LEVEL_NAMES, parseSetPath, setPath, typicalOf } from '../../engine/index.ts';
-export type { SetWhat } from '../../engine/index.ts';
-export type { Problem } from '../../engine/index.ts';
 export type { ScenarioWarning } from '../../scenario-io/warnings.ts';
 
 /** The run as a scenario, with its mode and settings applied and its interventions in the timeline. */

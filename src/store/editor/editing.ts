@@ -4,7 +4,7 @@
  */
 import { createStore } from 'zustand/vanilla';
 import type { StoreApi } from 'zustand/vanilla';
-import type { Scenario } from '../../engine/index.ts';
+import type { Scenario, Problem } from '../../engine/index.ts';
 import type { App } from '../state/app.ts';
 import { syncCutSides } from './cuts.ts';
 import { saveScenarioDraft, loadScenarioDraft } from './draft-storage.ts';
@@ -14,7 +14,6 @@ import { syncStrategyIndexes } from './strategies.ts';
 import { LISTED, stillUnfolded, unfolding } from './unfolded.ts';
 import type { Listed, Unfolded, Unfolding } from './unfolded.ts';
 import { draftFromRun, problemsOf, smallDraft } from './draft.ts';
-import type { Problem } from './draft.ts';
 
 const UNDO_MAX = 200;
 

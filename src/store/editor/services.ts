@@ -12,8 +12,6 @@ import { follower } from './edits.ts';
 import { keepersOf, limitsNaming, withPayees } from './addresses.ts';
 import { longestPrefix, renameInStrategies, renameKeyInStrategies } from './strategies.ts';
 
-export { needsLog } from '../../engine/index.ts';
-
 export type DraftActionForm = ReturnType<typeof keyActForms>[number];
 type DatatypeAction = Extract<
   Extract<ClientRequest, { kind: 'change' }>['change'],

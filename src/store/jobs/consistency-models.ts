@@ -1,6 +1,4 @@
-/** Re-exports the lattice of consistency models for the UI. */
-export { CONSISTENCY_MODELS, UNDER_CUT, WEAKER } from '../../engine/index.ts';
-export type { ConsistencyModel } from '../../engine/index.ts';
+/** The types of the check worker's reports, for the UI. */
 export type {
   ExplainedModelReport,
   ExplainedModelResult,

@@ -12,21 +12,6 @@ import { openTrial } from '../../worker/batch/client.ts';
 import type { OpenTrial } from '../../worker/batch/client.ts';
 import type { App } from '../state/app.ts';
 
-export {
-  EXPERIMENTS,
-  MAX_CUSTOM_REPLICAS,
-  READ_AFTER,
-  customExperiment,
-} from '../../engine/index.ts';
-export type {
-  Experiment,
-  Measured,
-  CustomQuorumSystem,
-  Published,
-  ExperimentRow,
-  Subject,
-} from '../../engine/index.ts';
-
 /** Experiment id of the user's own system. */
 export const CUSTOM_EXPERIMENT = 'own';
 

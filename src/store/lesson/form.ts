@@ -2,19 +2,6 @@
 import { resolveScenario } from '../../engine/index.ts';
 import type { Run, Scenario } from '../../engine/index.ts';
 
-export {
-  LESSON_LIMITS,
-  LESSON_READINGS,
-  allMet,
-  settingCombinations,
-  isMet,
-  isNamed,
-  isSound,
-  readingOf,
-  readingsIn,
-  scenesOf,
-} from '../../engine/index.ts';
-
 /** Resolves the scenario of an already validated lesson run. Throws if it is invalid. */
 export function scenarioOf(run: Run): Scenario {
   const scenario = resolveScenario(run);

@@ -14,8 +14,6 @@ import {
 import type { Original, UpstreamDefaultId, Run, ServiceModel } from '../../engine/index.ts';
 import type { SettingChange } from '../state/state.ts';
 
-export type { Original, UpstreamDefaultId } from '../../engine/index.ts';
-
 export interface ServiceDefaults {
   readonly model: ServiceModel;
   /** N, R and W. Null for Raft, which has no consistency levels. */

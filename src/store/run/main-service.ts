@@ -5,8 +5,6 @@ import type { State } from '../state/state.ts';
 import { focusOf } from './focus.ts';
 import type { ModeField } from './tuning.ts';
 
-export { MODES, isAsShipped, modePreset } from '../../engine/index.ts';
-
 /** True if the user chooses the mode's consistency levels. */
 export const isTuned = (mode: Mode): boolean => modePreset(mode).numbers === 'chosen';
 /** True if the mode uses majority consensus. */

@@ -22,15 +22,6 @@ import { REPLICA_COUNT_FIELDS, MODE_FIELDS, modeFieldPath, switched } from './tu
 import type { ReplicaCountField, ModeField } from './tuning.ts';
 import type { SettingChange } from '../state/state.ts';
 
-export type {
-  QuorumAnalysis,
-  LevelRequirement,
-  QuorumReplica,
-  CutAbility,
-  HostGroupAbility,
-  SideAbility,
-} from '../../engine/index.ts';
-
 export interface ModeValues {
   readonly read: ConsistencyLevelName | number;
   readonly write: ConsistencyLevelName | number;

@@ -16,7 +16,7 @@ export type * from './page.ts';
 export type * from './run.ts';
 export type * from './time.ts';
 
-/** Worker types are re-exported because the UI imports only from the store. */
+/** Types of the worker's results that are part of the state. */
 export type * from '../../worker/shared/slice-types.ts';
 export type {
   Comparison,

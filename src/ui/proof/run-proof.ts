@@ -7,7 +7,7 @@ import type {
   Intervention,
   OperationRecord,
 } from '../../engine/index.ts';
-import { explainAmong, explainViolation } from '../../store/run/violations.ts';
+import { explainAmong, explainViolation } from '../../engine/index.ts';
 import type { ProofMessages } from '../../i18n/proof/en.ts';
 import { rivalsAmong, violationText } from '../text/evidence.ts';
 import type { EvidenceContext } from '../text/evidence.ts';

@@ -1,7 +1,7 @@
 /** The interface for protocol-specific UI. Each protocol has one folder, named as in the engine. */
 import type { ComponentType } from 'react';
-import type { ReplicaInspection, ServiceModel } from '../../engine/index.ts';
-import type { ServiceDefaults, UpstreamDefaultId } from '../../store/run/as-shipped.ts';
+import type { ReplicaInspection, ServiceModel, UpstreamDefaultId } from '../../engine/index.ts';
+import type { ServiceDefaults } from '../../store/run/as-shipped.ts';
 import type { InsideMessages } from '../../i18n/inspector/en/index.ts';
 import type { Fact } from '../base/facts.tsx';
 import type { InspectorContext } from './inspector-context.ts';

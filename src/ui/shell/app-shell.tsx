@@ -27,7 +27,7 @@ import type { Load } from '../base/lazy.ts';
 import { enabledBugs } from '../../store/run/fault-status.ts';
 import { OPENING_SCENARIO } from '../../store/run/first-run.ts';
 import { focusOf } from '../../store/run/focus.ts';
-import { isAsShipped } from '../../store/run/main-service.ts';
+import { isAsShipped } from '../../engine/index.ts';
 import { isModeless } from '../../store/state/panels.ts';
 import type { Beat, State } from '../../store/state/state.ts';
 import './shell.css';

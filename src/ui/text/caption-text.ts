@@ -1,14 +1,14 @@
 /** Chooses the caption from the run's actual state, never from a fixed script. */
 import type { FoundViolation, Mode, OperationRecord, Scenario } from '../../engine/index.ts';
+import { strandedSites } from '../../engine/index.ts';
 import {
   hasVoterMajority,
   levelsOf,
   mainService,
   enabledBugs,
-  strandedSites,
   votesOf,
-} from '../../store/run/groups.ts';
-import type { QuorumNeed } from '../../store/run/groups.ts';
+} from '../../worker/shared/groups.ts';
+import type { QuorumNeed } from '../../worker/shared/groups.ts';
 import { isVoted, isTuned, currentMode } from '../../store/run/main-service.ts';
 import type { Group, OperationFact, OpeningFacts, State } from '../../store/state/state.ts';
 import type { Messages } from '../../i18n/en.ts';

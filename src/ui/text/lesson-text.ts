@@ -10,7 +10,7 @@ import type {
   LessonReadings,
   Scenario,
 } from '../../engine/index.ts';
-import { LESSON_READINGS, isNamed, readingOf } from '../../store/lesson/form.ts';
+import { LESSON_READINGS, isNamed, readingOf } from '../../engine/index.ts';
 import { builtInLesson } from '../../store/lesson/talks.ts';
 import type { Language } from '../../store/state/state.ts';
 import type { Messages } from '../../i18n/en.ts';

@@ -1,6 +1,5 @@
 /** Describes validation problems in a draft, file or link, using the editor's field names and display units. */
-import type { Scenario } from '../../engine/index.ts';
-import type { Problem } from '../../store/editor/draft.ts';
+import type { Scenario, Problem } from '../../engine/index.ts';
 import type { Notice } from '../../store/state/state.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { count, exactSeconds } from '../../i18n/format.ts';

@@ -1,6 +1,7 @@
 /** One compared system's column: its mode, map, the phones' last replies and its result. */
 import type { ReactNode } from 'react';
-import { isTuned, isAsShipped, overridden, currentMode } from '../../../store/run/main-service.ts';
+import { isAsShipped } from '../../../engine/index.ts';
+import { isTuned, overridden, currentMode } from '../../../store/run/main-service.ts';
 import type { Phone } from '../../../store/state/state.ts';
 import type { CompareMessages } from '../../../i18n/compare/en.ts';
 import { personInitial, personName } from '../../../i18n/names.ts';

@@ -2,7 +2,7 @@
 import type { Availability, Micros } from '../../../engine/index.ts';
 import { enabledBugs } from '../../../store/run/fault-status.ts';
 import { focusOf } from '../../../store/run/focus.ts';
-import { metricsOf } from '../../../store/run/metrics.ts';
+import { metricsOf } from '../../../worker/shared/metrics.ts';
 import type { Metrics, ShownSide, State } from '../../../store/state/state.ts';
 import { shortTime } from '../../../i18n/format.ts';
 import type { DashboardMessages } from '../../../i18n/dashboard/en.ts';

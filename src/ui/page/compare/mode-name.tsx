@@ -1,6 +1,6 @@
 /** The mode's technical name, such as "CP". */
 import type { Mode, Scenario } from '../../../engine/index.ts';
-import { levelsOf } from '../../../store/run/groups.ts';
+import { levelsOf } from '../../../worker/shared/groups.ts';
 import { isVoted, currentMode } from '../../../store/run/main-service.ts';
 import type { Messages } from '../../../i18n/en.ts';
 import { useApp, useShell } from '../../base/context.ts';

@@ -3,7 +3,7 @@ import { use } from 'react';
 import type { ReactNode } from 'react';
 import type { Availability } from '../../../engine/index.ts';
 import { focusOf } from '../../../store/run/focus.ts';
-import { metricsOf } from '../../../store/run/metrics.ts';
+import { metricsOf } from '../../../worker/shared/metrics.ts';
 import type { Metrics } from '../../../store/state/state.ts';
 import { count, shortTime } from '../../../i18n/format.ts';
 import type { CompareMessages } from '../../../i18n/compare/en.ts';

@@ -2,7 +2,7 @@
 import { Fragment } from 'react';
 import type { ReactNode } from 'react';
 import type { Availability, OperationRecord, Scenario } from '../../../engine/index.ts';
-import { latestPartition, worstPlace } from '../../../store/run/metrics.ts';
+import { latestPartition, worstPlace } from '../../../engine/index.ts';
 import type { Metrics, ShownPeriod, ShownSide } from '../../../store/state/state.ts';
 import type { Messages } from '../../../i18n/en.ts';
 import { placeName } from '../../../i18n/names.ts';

@@ -2,7 +2,7 @@
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
 import { focusOf } from '../../../store/run/focus.ts';
-import { metricsOf } from '../../../store/run/metrics.ts';
+import { metricsOf } from '../../../worker/shared/metrics.ts';
 import { leadingViolation, witnessesOf } from '../../../store/run/recounts.ts';
 import { useActions, useApp, useMessages } from '../../base/context.ts';
 import { evidenceContext, violationText } from '../../text/evidence.ts';

@@ -1,5 +1,5 @@
 /** A lesson's prediction question: numbered options before the step plays, and the result afterwards. */
-import { readingsIn } from '../../../store/lesson/form.ts';
+import { readingsIn } from '../../../engine/index.ts';
 import { builtInLesson } from '../../../store/lesson/talks.ts';
 import { useShell } from '../../base/context.ts';
 import { linkTerms } from '../../base/terms.tsx';

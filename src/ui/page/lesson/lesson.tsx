@@ -2,7 +2,7 @@
 import { createElement, useEffect, useLayoutEffect } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { Scenario } from '../../../engine/index.ts';
-import { allMet, readingsIn } from '../../../store/lesson/form.ts';
+import { allMet, readingsIn } from '../../../engine/index.ts';
 import { isBetSettled, stepOf } from '../../../store/lesson/progress.ts';
 import type { LessonProgress, Unplayable } from '../../../store/lesson/progress.ts';
 import { builtInLesson } from '../../../store/lesson/talks.ts';

@@ -4,7 +4,7 @@
  */
 import { useState } from 'react';
 import type { ProofReplies, ProofWorld } from '../../../engine/index.ts';
-import { isSound } from '../../../store/lesson/form.ts';
+import { isSound } from '../../../engine/index.ts';
 import { list } from '../../../i18n/format.ts';
 import { personName, placeName } from '../../../i18n/names.ts';
 import { useApp } from '../../base/context.ts';

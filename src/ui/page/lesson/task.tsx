@@ -1,7 +1,7 @@
 /** An exercise: each goal condition with its live value, and the controls for solving it. */
 import { useEffect, useState } from 'react';
 import type { Condition, Dimension } from '../../../engine/index.ts';
-import { settingCombinations, isMet, readingsIn } from '../../../store/lesson/form.ts';
+import { settingCombinations, isMet, readingsIn } from '../../../engine/index.ts';
 import { isSpaceTried } from '../../../store/lesson/progress.ts';
 import { useActions, useApp } from '../../base/context.ts';
 import { usePlayer } from '../../panels/learn/kit.ts';

@@ -2,7 +2,7 @@
 import type { Scenario } from '../../../engine/index.ts';
 import type { ReplicaFrame } from '../../../store/state/app.ts';
 import { focusOf } from '../../../store/run/focus.ts';
-import { groupsOf, mainService, votesOf } from '../../../store/run/groups.ts';
+import { groupsOf, mainService, votesOf } from '../../../worker/shared/groups.ts';
 import { OPENING_LEADER } from '../../../store/opening/opening.ts';
 import type { Beat, Group, State } from '../../../store/state/state.ts';
 import type { PreviewGroup } from '../../../render/groups.ts';

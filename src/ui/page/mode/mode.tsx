@@ -3,11 +3,11 @@ import { createElement, useId } from 'react';
 import type { ComponentType } from 'react';
 import type { Mode } from '../../../engine/index.ts';
 import { focusOptions } from '../../../store/run/focus.ts';
+import { MODES } from '../../../engine/index.ts';
 import {
   OPENING_SECOND_MODE,
   hasNumbers,
   isTuned,
-  MODES,
   currentMode,
 } from '../../../store/run/main-service.ts';
 import type { State } from '../../../store/state/state.ts';

@@ -1,5 +1,5 @@
 /** Inline controls for N, R and W, with whether reads are guaranteed to see the latest write. */
-import type { QuorumAnalysis } from '../../../store/run/tunable.ts';
+import type { QuorumAnalysis } from '../../../engine/index.ts';
 import type { Messages } from '../../../i18n/en.ts';
 import { useActions, useMessages } from '../../base/context.ts';
 import { useTuner } from '../../panels/tunable/use-tunable.ts';

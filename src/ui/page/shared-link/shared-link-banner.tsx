@@ -4,7 +4,7 @@
  */
 import type { ComponentType } from 'react';
 import type { Language } from '../../../i18n/load.ts';
-import { isAsShipped } from '../../../store/run/main-service.ts';
+import { isAsShipped } from '../../../engine/index.ts';
 import { useApp, useShell } from '../../base/context.ts';
 import { preload, useLazy } from '../../base/lazy.ts';
 import { loadShare } from '../../../i18n/catalogues.ts';

@@ -1,6 +1,6 @@
 /** Summarises a shared run in one sentence for a newcomer, with a button to play it. */
 import type { Run } from '../../../engine/index.ts';
-import { mainService } from '../../../store/run/groups.ts';
+import { mainService } from '../../../worker/shared/groups.ts';
 import type { ShareMessages } from '../../../i18n/share/en.ts';
 import { ToolIcon } from '../../base/icons/icons.tsx';
 import { useActions, useApp, useMessages } from '../../base/context.ts';

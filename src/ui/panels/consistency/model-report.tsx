@@ -3,7 +3,7 @@
  * divider cannot stay available during a partition. The implication diagram is decorative.
  */
 import type { Micros, OperationRecord } from '../../../engine/index.ts';
-import { CONSISTENCY_MODELS, UNDER_CUT } from '../../../store/jobs/consistency-models.ts';
+import { CONSISTENCY_MODELS, UNDER_CUT } from '../../../engine/index.ts';
 import type { ExplainedModelReport } from '../../../store/jobs/consistency-models.ts';
 import type { JudgeMessages } from '../../../i18n/consistency/en.ts';
 import { useHistoryCheck } from './history-check-context.ts';

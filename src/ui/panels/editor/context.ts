@@ -1,8 +1,8 @@
 /** The context shared by all editor components: the draft, its problems and the messages. */
 import { createContext, use } from 'react';
 import { useStore } from 'zustand';
-import type { Scenario } from '../../../engine/index.ts';
-import type { ScenarioWarning, Problem } from '../../../store/editor/draft.ts';
+import type { Scenario, Problem } from '../../../engine/index.ts';
+import type { ScenarioWarning } from '../../../store/editor/draft.ts';
 import type { Editing, Editor } from '../../../store/editor/editing.ts';
 import type { EditorMessages } from '../../../i18n/editor/en.ts';
 import { wordsAt } from '../../text/words-at.ts';

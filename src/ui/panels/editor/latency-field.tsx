@@ -2,7 +2,7 @@
 import { useMemo } from 'react';
 import type { LatencySpec } from '../../../engine/index.ts';
 import { LATENCY_KINDS, latencyAs } from '../../../store/editor/latency.ts';
-import { typicalOf } from '../../../store/editor/draft.ts';
+import { typicalOf } from '../../../engine/index.ts';
 import { count } from '../../../i18n/format.ts';
 import { useEditor } from './context.ts';
 import { ChoiceField, NumberField, useSet, useValue } from './fields.tsx';

@@ -1,9 +1,8 @@
 /** Default values for new timeline interventions, using the first applicable host, link or client. */
-import { needsLog, datatypeActions } from '../../../store/editor/services.ts';
+import { needsLog, setPath, modePreset } from '../../../engine/index.ts';
+import { datatypeActions } from '../../../store/editor/services.ts';
 import type { Intervention, Scenario } from '../../../engine/index.ts';
-import { setPath } from '../../../store/editor/draft.ts';
 import { CHANGES, valueKindOfKey } from '../../../store/run/focus.ts';
-import { modePreset } from '../../../store/run/main-service.ts';
 
 export const EDITOR_INTERVENTION_KINDS = [
   'cut',

@@ -2,8 +2,8 @@
 import type { ServiceSettings } from '../../../engine/index.ts';
 import { freshId, withValue } from '../../../store/editor/edits.ts';
 import { withHosts, withoutService, withoutWallet } from '../../../store/editor/services.ts';
-import { CONSISTENCY_LEVEL_NAMES } from '../../../store/editor/draft.ts';
-import { MODES, isVoted } from '../../../store/run/main-service.ts';
+import { CONSISTENCY_LEVEL_NAMES, MODES } from '../../../engine/index.ts';
+import { isVoted } from '../../../store/run/main-service.ts';
 import { placeName } from '../../../i18n/names.ts';
 import { useMessages } from '../../base/context.ts';
 import { useEditor, useMessagesAt } from './context.ts';

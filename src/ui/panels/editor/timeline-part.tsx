@@ -1,9 +1,7 @@
 /** The editor's timeline section: the scripted interventions, each with its time and target. */
-import type { Intervention } from '../../../engine/index.ts';
+import type { Intervention, SetWhat } from '../../../engine/index.ts';
 import { withValue } from '../../../store/editor/edits.ts';
-import { parseSetPath, setPath } from '../../../store/editor/draft.ts';
-import type { SetWhat } from '../../../store/editor/draft.ts';
-import { MODES } from '../../../store/run/main-service.ts';
+import { parseSetPath, setPath, MODES } from '../../../engine/index.ts';
 import type { Messages } from '../../../i18n/en.ts';
 import { moment } from '../../../i18n/format.ts';
 import type { EditorMessages } from '../../../i18n/editor/en.ts';

@@ -1,6 +1,5 @@
 /** The faults panel's link section: controls for one link, and a table of all links. */
-import { oneWayCutBlock } from '../../../store/run/groups.ts';
-import { LIMITS } from '../../../store/editor/limits.ts';
+import { oneWayCutBlock, LIMITS } from '../../../engine/index.ts';
 import { crossingNow, losingNow, setIntervention } from '../../../store/run/fault-settings.ts';
 import { duration } from '../../../i18n/format.ts';
 import { amount, share } from '../../../i18n/faults/amounts.ts';

@@ -1,5 +1,5 @@
 /** Draws faults on the map: degraded links, blocked or held directions, and tags with the amounts. */
-import { oneWayCutBlock } from '../../../store/run/groups.ts';
+import { oneWayCutBlock } from '../../../engine/index.ts';
 import type { RunSummary } from '../../../store/state/state.ts';
 import type { CableCurve } from '../../../render/cable-curve.ts';
 import { pathOf } from '../../../render/geometry.ts';

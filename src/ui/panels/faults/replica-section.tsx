@@ -1,6 +1,6 @@
 /** The faults panel's replica section: crash and pause, clock skew and disk latency. */
 import { useState } from 'react';
-import { LIMITS } from '../../../store/editor/limits.ts';
+import { LIMITS } from '../../../engine/index.ts';
 import { setIntervention } from '../../../store/run/fault-settings.ts';
 import { amount } from '../../../i18n/faults/amounts.ts';
 import { useActions, useApp, useScreen, useShell } from '../../base/context.ts';

@@ -1,6 +1,6 @@
 /** Chart of the share of reads that see a write, by time since the write. The table below has the same data. */
 import { useRef } from 'react';
-import type { Measured, ExperimentRow } from '../../../store/jobs/laboratory.ts';
+import type { Measured, ExperimentRow } from '../../../engine/index.ts';
 import type { LaboratoryMessages } from '../../../i18n/laboratory/en.ts';
 import { SeriesLines } from '../charts/lines.tsx';
 import { heightsOf, plotOf } from '../charts/plot.ts';

@@ -1,5 +1,5 @@
 /** Plots the measured value against the published value and its tolerance band. */
-import type { Measured, Published } from '../../../store/jobs/laboratory.ts';
+import type { Measured, Published } from '../../../engine/index.ts';
 
 const WIDTH = 132;
 const MIDDLE = WIDTH / 2;

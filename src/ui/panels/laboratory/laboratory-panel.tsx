@@ -5,13 +5,10 @@
 import { useEffect, useRef, useState } from 'react';
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import {
-  EXPERIMENTS,
-  CUSTOM_EXPERIMENT,
-  fitting,
-  laboratoryOf,
-} from '../../../store/jobs/laboratory.ts';
-import type { Experiment, Laboratory } from '../../../store/jobs/laboratory.ts';
+import { EXPERIMENTS } from '../../../engine/index.ts';
+import { CUSTOM_EXPERIMENT, fitting, laboratoryOf } from '../../../store/jobs/laboratory.ts';
+import type { Experiment } from '../../../engine/index.ts';
+import type { Laboratory } from '../../../store/jobs/laboratory.ts';
 import { loadLaboratory } from '../../../i18n/catalogues.ts';
 import type { LaboratoryMessages } from '../../../i18n/laboratory/en.ts';
 import { Panel } from '../../base/panel/panel.tsx';

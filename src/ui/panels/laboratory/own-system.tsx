@@ -1,12 +1,10 @@
 /** An experiment with user-chosen N, R and W: how soon after a write do reads return it? */
 import { useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
-import {
-  MAX_CUSTOM_REPLICAS,
-  CUSTOM_EXPERIMENT,
-  customExperiment,
-} from '../../../store/jobs/laboratory.ts';
-import type { Laboratory, CustomQuorumSystem } from '../../../store/jobs/laboratory.ts';
+import { MAX_CUSTOM_REPLICAS, customExperiment } from '../../../engine/index.ts';
+import { CUSTOM_EXPERIMENT } from '../../../store/jobs/laboratory.ts';
+import type { CustomQuorumSystem } from '../../../engine/index.ts';
+import type { Laboratory } from '../../../store/jobs/laboratory.ts';
 import type { LaboratoryMessages } from '../../../i18n/laboratory/en.ts';
 import { FreshnessCurve } from './curve.tsx';
 import { Results } from './results.tsx';

@@ -1,5 +1,5 @@
 /** A table of an experiment's results, next to the paper's values where they exist. */
-import type { Measured, Published, ExperimentRow } from '../../../store/jobs/laboratory.ts';
+import type { Measured, Published, ExperimentRow } from '../../../engine/index.ts';
 import type { LaboratoryMessages } from '../../../i18n/laboratory/en.ts';
 import { RowTable } from '../../base/facts.tsx';
 import { Gauge } from './gauge.tsx';

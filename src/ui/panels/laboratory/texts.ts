@@ -1,5 +1,5 @@
 /** Formats the laboratory's numbers and row labels. */
-import type { ExperimentRow } from '../../../store/jobs/laboratory.ts';
+import type { ExperimentRow } from '../../../engine/index.ts';
 import type { LaboratoryMessages } from '../../../i18n/laboratory/en.ts';
 
 type Shown = Pick<ExperimentRow, 'unit' | 'subject'>;

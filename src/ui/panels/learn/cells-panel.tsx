@@ -1,7 +1,7 @@
 /** Tries every combination of an exercise's settings and shows the results. Each opens its run. */
 import { useEffect } from 'react';
 import type { SettingsOutcome } from '../../../engine/index.ts';
-import { isMet } from '../../../store/lesson/form.ts';
+import { isMet } from '../../../engine/index.ts';
 import { isSpaceTried, stepOf } from '../../../store/lesson/progress.ts';
 import { useActions } from '../../base/context.ts';
 import { Panel } from '../../base/panel/panel.tsx';

@@ -3,7 +3,7 @@ import { useEffect, useEffectEvent, useState } from 'react';
 import { createPortal } from 'react-dom';
 import type { Lesson, StepResult } from '../../../engine/index.ts';
 import { shortFragmentOf } from '../../../store/persistence/short-address.ts';
-import { readingsIn, scenesOf } from '../../../store/lesson/form.ts';
+import { readingsIn, scenesOf } from '../../../engine/index.ts';
 import { fragmentOf } from '../../../store/lesson/links.ts';
 import { gradeLessons } from '../../../store/lesson/questions.ts';
 import { minutesOf, talkRows } from '../../../store/lesson/talks.ts';

@@ -1,6 +1,6 @@
 /** The lesson maker's form fields, including those for its exercise. */
 import type { DraftGoal, LessonDraft, ReadingValue } from '../../../engine/index.ts';
-import { LESSON_LIMITS } from '../../../store/lesson/form.ts';
+import { LESSON_LIMITS } from '../../../engine/index.ts';
 import { LESSON_GOALS_MAX, choicesOf, subjectsOf } from '../../../store/lesson/maker.ts';
 import type { MadeLesson, LessonSourceRun } from '../../../store/lesson/maker.ts';
 import { readingName, readingValueText } from '../../text/lesson-text.ts';

@@ -5,7 +5,7 @@
 import { useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Lesson, LessonDraft } from '../../../engine/index.ts';
-import { LESSON_LIMITS } from '../../../store/lesson/form.ts';
+import { LESSON_LIMITS } from '../../../engine/index.ts';
 import { fragmentOf } from '../../../store/lesson/links.ts';
 import {
   lessonDraftOf,

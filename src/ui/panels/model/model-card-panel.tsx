@@ -7,7 +7,7 @@ import type {
   ServiceModel,
   DelayRange,
 } from '../../../engine/index.ts';
-import { scenarioModelCard } from '../../../store/run/model-card.ts';
+import { scenarioModelCard } from '../../../engine/index.ts';
 import { duration, span } from '../../../i18n/format.ts';
 import type { InsideMessages } from '../../../i18n/inspector/en/index.ts';
 import { FactTable, RowTable } from '../../base/facts.tsx';

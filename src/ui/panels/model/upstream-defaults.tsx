@@ -4,8 +4,9 @@
  */
 import { useMemo } from 'react';
 import { compareDefaults, shippedChange } from '../../../store/run/as-shipped.ts';
-import type { DefaultsComparison, Original } from '../../../store/run/as-shipped.ts';
-import { isAsShipped } from '../../../store/run/main-service.ts';
+import type { Original } from '../../../engine/index.ts';
+import type { DefaultsComparison } from '../../../store/run/as-shipped.ts';
+import { isAsShipped } from '../../../engine/index.ts';
 import { list } from '../../../i18n/format.ts';
 import type { InsideMessages } from '../../../i18n/inspector/en/index.ts';
 import type { InternalsPanelProps } from '../internals-panel.tsx';

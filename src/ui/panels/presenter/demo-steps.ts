@@ -5,7 +5,8 @@
 import { anyBroken } from '../../../store/run/fault-status.ts';
 import type { Mode } from '../../../engine/index.ts';
 import { BUILT_IN_SYSTEMS } from '../../../engine/internal.ts';
-import { OPENING_SECOND_MODE, MODES, currentMode } from '../../../store/run/main-service.ts';
+import { MODES } from '../../../engine/index.ts';
+import { OPENING_SECOND_MODE, currentMode } from '../../../store/run/main-service.ts';
 import { focusOf } from '../../../store/run/focus.ts';
 import type { State } from '../../../store/state/state.ts';
 import type { PresenterMessages } from '../../../i18n/presenter/en.ts';

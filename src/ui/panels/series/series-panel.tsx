@@ -3,7 +3,7 @@ import { useState } from 'react';
 import type { ReactNode } from 'react';
 import type { Scenario, SecondSummary } from '../../../engine/index.ts';
 import { focusOf, focusOptions } from '../../../store/run/focus.ts';
-import { metricsOf } from '../../../store/run/metrics.ts';
+import { metricsOf } from '../../../worker/shared/metrics.ts';
 import type { Metrics } from '../../../store/state/state.ts';
 import type { Messages } from '../../../i18n/en.ts';
 import { count, shortTime, wholeSeconds } from '../../../i18n/format.ts';

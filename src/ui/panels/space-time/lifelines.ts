@@ -3,7 +3,7 @@
  * Clients go outside, on the side of their replica.
  */
 import type { Intervention, Micros, Scenario } from '../../../engine/index.ts';
-import { groupsOf, mainService } from '../../../store/run/groups.ts';
+import { groupsOf, mainService } from '../../../worker/shared/groups.ts';
 import { focusOf } from '../../../store/run/focus.ts';
 import { slotsOf } from '../../text/slots.ts';
 

@@ -3,7 +3,8 @@
  * mode selector, in contrast, replays the run from the start.
  */
 import type { Mode } from '../../../engine/index.ts';
-import { mainServiceOf, currentMode, MODES } from '../../../store/run/main-service.ts';
+import { MODES } from '../../../engine/index.ts';
+import { mainServiceOf, currentMode } from '../../../store/run/main-service.ts';
 import { MODE_SWITCH_TEXT } from '../../../i18n/protocols/mode-switch.ts';
 import { loadFaultMessages } from '../../../i18n/catalogues.ts';
 import { ModeIcon } from '../../base/icons/icons.tsx';

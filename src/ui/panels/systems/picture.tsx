@@ -5,7 +5,7 @@ import type { Scenario } from '../../../engine/index.ts';
 import type { SystemRecord } from '../../../engine/internal.ts';
 import { preview } from '../../../store/jobs/preview.ts';
 import type { Previewed } from '../../../store/jobs/preview.ts';
-import { mainService } from '../../../store/run/groups.ts';
+import { mainService } from '../../../worker/shared/groups.ts';
 import { focusOf } from '../../../store/run/focus.ts';
 import { pointOnCable, portion } from '../../../render/cable-curve.ts';
 import type { CableCurve } from '../../../render/cable-curve.ts';

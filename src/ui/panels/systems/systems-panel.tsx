@@ -1,7 +1,7 @@
 /** The gallery: each system as a small map, what it is about, and the mode that was chosen for it. */
 import { BUILT_IN_SYSTEMS } from '../../../engine/internal.ts';
 import type { SystemRecord, SystemText } from '../../../engine/internal.ts';
-import { mainService } from '../../../store/run/groups.ts';
+import { mainService } from '../../../worker/shared/groups.ts';
 import { SCRIPTED } from '../../../store/run/systems.ts';
 import { loadGallery } from '../../../i18n/catalogues.ts';
 import type { GalleryMessages } from '../../../i18n/gallery/en.ts';

@@ -1,5 +1,5 @@
 /** Shows the replicas as small tiles, each marked as in the write quorum, the read quorum, both or neither. */
-import type { QuorumReplica } from '../../../store/run/tunable.ts';
+import type { QuorumReplica } from '../../../engine/index.ts';
 import type { TunableMessages } from '../../../i18n/tunable/en.ts';
 import { placeName, shortPlaceName } from '../../../i18n/names.ts';
 import { useMessages } from '../../base/context.ts';

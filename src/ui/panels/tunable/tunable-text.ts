@@ -3,9 +3,9 @@ import type {
   QuorumAnalysis,
   CutAbility,
   HostGroupAbility,
-  ModeValues,
   SideAbility,
-} from '../../../store/run/tunable.ts';
+} from '../../../engine/index.ts';
+import type { ModeValues } from '../../../store/run/tunable.ts';
 import type { ModeField } from '../../../store/run/tuning.ts';
 import type { Can } from '../../../i18n/grammar/en.ts';
 import type { Messages } from '../../../i18n/en.ts';

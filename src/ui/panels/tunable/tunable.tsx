@@ -4,7 +4,7 @@
  */
 import { isVoted } from '../../../store/run/main-service.ts';
 import type { MouseEvent } from 'react';
-import type { QuorumAnalysis } from '../../../store/run/tunable.ts';
+import type { QuorumAnalysis } from '../../../engine/index.ts';
 import { pushRunEntry } from '../../../store/app/browser-history.ts';
 import { loadTunable } from '../../../i18n/catalogues.ts';
 import { Panel } from '../../base/panel/panel.tsx';
