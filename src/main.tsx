@@ -2,7 +2,8 @@
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
 import { createBrowserApp } from './store/app/browser.ts';
-import type { Language, State } from './store/state/state.ts';
+import type { Language } from './engine/internal.ts';
+import type { State } from './store/state/state.ts';
 import { listenForFileDrops } from './ui/panels/consistency/file-drop-listener.ts';
 import { enterPresenterOnPageDown } from './ui/panels/presenter/presenter.ts';
 import { LiveMap } from './ui/page/map/map-wiring.tsx';

@@ -3,7 +3,7 @@ import { parseArgs } from 'node:util';
 import { MODES, matcher, microsOf } from '../engine/index.ts';
 import type { Micros, Mode, Run } from '../engine/index.ts';
 import { LINK_LANGUAGES } from '../share/link.ts';
-import type { LinkLanguage } from '../share/link.ts';
+import type { Language } from '../engine/internal.ts';
 import { CLI_WORDS } from '../i18n/cli/index.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
 import { NPM_RUN, UsageError } from './usage.ts';
@@ -33,7 +33,7 @@ export interface SimulateOptions {
   /** Print the usage instead of running. */
   readonly help: boolean;
   readonly json: boolean;
-  readonly language: LinkLanguage;
+  readonly language: Language;
 }
 
 export const simulateUsage = (invocation: CommandPrefix): string =>
@@ -44,7 +44,7 @@ const RUNS_MAX = 100_000;
 const UNTIL_MAX: Micros = 86_400_000_000;
 
 /** Finds `--lang` without parsing the other arguments, so that their errors can be translated. */
-export function languageOf(argv: readonly string[]): LinkLanguage {
+export function languageOf(argv: readonly string[]): Language {
   const at = argv.findIndex((word) => word === '--lang' || word.startsWith('--lang='));
   const named = argv[at] === '--lang' ? argv[at + 1] : argv[at]?.slice('--lang='.length);
   return matcher(LINK_LANGUAGES)(named ?? '') ?? 'en';
@@ -91,7 +91,7 @@ export function simulateOptions(argv: readonly string[], invocation = NPM_RUN): 
     list: values.list ?? false,
     help: values.help ?? false,
     json: values.json ?? false,
-    language: choice(words, '--lang', values.lang ?? 'en', LINK_LANGUAGES) as LinkLanguage,
+    language: choice(words, '--lang', values.lang ?? 'en', LINK_LANGUAGES) as Language,
   };
 }
 

@@ -34,7 +34,8 @@ export {
 export type { OtherRuns } from './reading/evaluate.ts';
 export type { NamedReading, Reading, Result } from './reading/types.ts';
 export { PLACEHOLDER, loadText, readingsIn, textIn } from './systems/text.ts';
-export type { SystemText } from './systems/text.ts';
+export type { Language, SystemText } from './systems/text.ts';
 export { bankOf } from './datatypes/record.ts';
-export { parentOperation } from './model.ts';
+export { SECOND, parentOperation } from './model.ts';
 export { isSameRunPart } from './scenario/same.ts';
+export { isServed } from './measure/availability.ts';

@@ -8,6 +8,7 @@
 
 /** A simulated time or duration, in whole microseconds. */
 export type Micros = number;
+export const SECOND: Micros = 1_000_000;
 /** Index of a replica inside its service (0-based, in the order of `service.hosts`). */
 export type ReplicaId = number;
 /** Index of a client in the scenario (0-based). */

@@ -1,9 +1,9 @@
 /** Loads the page's main catalogue. English is in the first chunk; each other language is one lazy chunk. */
 import { en } from './en.ts';
 import type { Messages } from './en.ts';
-import type { Language } from './language.ts';
+import type { Language } from '../engine/internal.ts';
 
-export type { Language } from './language.ts';
+export type { Language } from '../engine/internal.ts';
 
 /** All languages in display order, each with its native name. */
 export const LANGUAGE_CHOICES: readonly { readonly id: Language; readonly name: string }[] = [

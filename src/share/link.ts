@@ -5,6 +5,7 @@
  * fixtures in test/links. Decoding never throws and does bounded work: it limits the length, then the inflated
  * size, then validates the schema.
  */
+import type { Language } from '../engine/internal.ts';
 import { isSameRunPart } from '../engine/index.ts';
 import type { Micros, Run, Scenario } from '../engine/index.ts';
 import { compress, decompress, fromBase64Url, toBase64Url } from './bytes.ts';
@@ -23,7 +24,6 @@ export type { LinkBranch } from './others.ts';
 export type { LinkProblem } from './problem.ts';
 
 export const LINK_LANGUAGES = ['en', 'hi-Latn', 'hi'] as const;
-export type LinkLanguage = (typeof LINK_LANGUAGES)[number];
 
 /** Restrictions on the recipient: none, or only playing and comparing. */
 export const LOCKS = ['none', 'play'] as const;
@@ -38,7 +38,7 @@ export interface LinkContent {
   /** Time of the first linearizability violation up to the playhead, or null if none. */
   readonly firstContradiction: Micros | null;
   /** Null unless the sender chose to include the language. */
-  readonly language: LinkLanguage | null;
+  readonly language: Language | null;
   /** Saved branches, newest last. */
   readonly branches: readonly LinkBranch[];
   /** Runs compared side by side with the main run. */

@@ -2,8 +2,7 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseSync } from 'vite';
-
-export type Language = 'en' | 'hi' | 'hi-Latn';
+import type { Language } from '../../src/engine/internal.ts';
 
 const SOURCES = join(import.meta.dirname, '../../src');
 export const SOURCE_FILES = readdirSync(SOURCES, { recursive: true, encoding: 'utf8' })

@@ -2,11 +2,11 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
+import { SECOND } from '../engine/runs.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 import type { Scenario } from '../../src/engine/scenario/types.ts';
 import { command } from './command.ts';
 
-const SECOND = 1_000_000;
 const folder = mkdtempSync(join(tmpdir(), 'cap-local-faults-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 

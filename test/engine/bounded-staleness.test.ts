@@ -3,6 +3,7 @@
  * partitioned.
  */
 import { expect, test } from 'vitest';
+import { SECOND } from './runs.ts';
 import { asOf, createSimulation, parseScenario } from '../../src/engine/index.ts';
 import { ENGINE_REVISION } from '../../src/engine/index.ts';
 import type {
@@ -13,7 +14,6 @@ import type {
 } from '../../src/engine/index.ts';
 
 const MS = 1000;
-const SECOND = 1000 * MS;
 const HOSTS = ['a', 'b', 'c'];
 const LEG = 5 * MS;
 

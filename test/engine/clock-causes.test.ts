@@ -7,10 +7,9 @@ import type {
   ServiceSettings,
 } from '../../src/engine/index.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
-import { check, ms, pay, runOf, simulated } from './runs.ts';
+import { check, ms, pay, runOf, simulated, SECOND } from './runs.ts';
 
 const SITES = ['worli', 'bkc', 'vashi'];
-const SECOND = ms(1000);
 
 interface Clocks {
   readonly drifts?: readonly number[];

@@ -1,12 +1,12 @@
 /** Checks that runs are deterministic, and that every mode sees the same random draws. */
 import { array, assert, integer, property } from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { SECOND } from './runs.ts';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Mode, Run, Simulation } from '../../src/engine/index.ts';
 import type { RecordedDraw } from '../../src/engine/kernel/random.ts';
 
 const MODES: readonly Mode[] = ['cp', 'ap', 'tunable'];
-const SECOND = 1_000_000;
 const END = 22 * SECOND;
 
 function crowd(mode: Mode, seed: number): Run {

@@ -1,6 +1,7 @@
 /** Tests interventions on whole runs: recording, rejection, replay, cloning and random draws. */
 import * as fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
+import { SECOND } from './runs.ts';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Intervention, Mode, Run, Simulation } from '../../src/engine/index.ts';
 import type { RecordedDraw } from '../../src/engine/kernel/random.ts';
@@ -9,7 +10,6 @@ import { decodeLink, encodeLink } from '../../src/share/link.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
-const SECOND = 1_000_000;
 const MODES: readonly Mode[] = ['cp', 'ap', 'tunable'];
 const RUNS = process.env['PROVE'] ? 60 : 4;
 const FORK_EVERY = process.env['PROVE'] ? 377_777 : 1_133_331;

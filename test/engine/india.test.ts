@@ -1,5 +1,6 @@
 /** Tests how each named cut of the `india` scenario affects routing, availability and replica state. */
 import { describe, expect, test } from 'vitest';
+import { SECOND } from './runs.ts';
 import type { OperationRecord } from '../../src/engine/history/history.ts';
 import { createSimulation } from '../../src/engine/scenario/create.ts';
 import type { Simulation } from '../../src/engine/scenario/simulation.ts';
@@ -8,7 +9,6 @@ import { ENGINE_REVISION } from '../../src/engine/scenario/types.ts';
 import type { Intervention, Mode, Run } from '../../src/engine/scenario/types.ts';
 
 const india = builtIn('india')!;
-const SECOND = 1_000_000;
 const cutOf = (id: string): string[] => india.cuts.find((cut) => cut.id === id)!.fibres;
 
 function run(mode: Mode, cut: string, parts: Partial<Run> = {}): Run {

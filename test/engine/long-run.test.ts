@@ -1,11 +1,11 @@
 /** Checks that Raft snapshots keep the log and the on-disk journal bounded over a one-hour run. */
 import { expect, test } from 'vitest';
+import { SECOND } from './runs.ts';
 import { createSimulation, ENGINE_REVISION } from '../../src/engine/index.ts';
 import type { Run, Simulation, Workload } from '../../src/engine/index.ts';
 import type { RaftState } from '../../src/engine/protocol/raft/state.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
 
-const SECOND = 1_000_000;
 const HOUR = 3600 * SECOND;
 const AFTER = 200;
 

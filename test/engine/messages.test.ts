@@ -14,11 +14,10 @@ import type {
 import { drawRun } from '../../src/engine/swarm/draw.ts';
 import { DEFAULT_PROFILE } from '../../src/engine/swarm/profile.ts';
 import { decodeLink, encodeLink, LINK_DEFAULTS } from '../../src/share/link.ts';
-import { ms, pay, runOf, simulated } from './runs.ts';
+import { ms, pay, runOf, simulated, SECOND } from './runs.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
-const SECOND = 1_000_000;
 const PAID_AT = 5 * SECOND;
 const PAYMENT = pay(PAID_AT, 'asha', 100);
 const ASHA = { client: 'asha', operation: 0 };

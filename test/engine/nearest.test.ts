@@ -12,9 +12,8 @@ import type {
   ConsistencyLevelName,
   Scenario,
 } from '../../src/engine/scenario/types.ts';
-import { check, ms } from './runs.ts';
+import { check, ms, SECOND } from './runs.ts';
 
-const SECOND = ms(1000);
 /** Latency beyond the round trips between cities: the client's round trip, and a tolerance for hops within a city. */
 const PHONE = ms(2);
 const INSIDE = ms(0.3);

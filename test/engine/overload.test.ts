@@ -3,6 +3,7 @@
  * which offers the busiest host twice its capacity.
  */
 import { describe, expect, test } from 'vitest';
+import { SECOND } from './runs.ts';
 import type { OperationRecord } from '../../src/engine/history/history.ts';
 import type { Flight, Observer } from '../../src/engine/kernel/ports.ts';
 import { createSimulation } from '../../src/engine/scenario/create.ts';
@@ -11,7 +12,6 @@ import { builtIn } from '../../src/engine/scenario/library/index.ts';
 import { ENGINE_REVISION } from '../../src/engine/scenario/types.ts';
 import type { Mode, Run, Scenario } from '../../src/engine/scenario/types.ts';
 
-const SECOND = 1_000_000;
 const BOUND = 32;
 const SURGE = { from: 10 * SECOND, to: 20 * SECOND };
 const steady = builtIn('mumbai-island-cut')!;

@@ -1,9 +1,9 @@
 /** An overwritten write counts as lost only if the overwriting side could not have seen it. */
 import { expect, test } from 'vitest';
+import { SECOND } from './runs.ts';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Intervention } from '../../src/engine/index.ts';
 
-const SECOND = 1_000_000;
 const announces = (at: number, client: string, amount: number): Intervention => ({
   kind: 'invoke',
   at: at * SECOND,

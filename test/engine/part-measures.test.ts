@@ -3,10 +3,9 @@ import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import { MERGING } from '../../src/engine/systems/merging/index.ts';
 import { SYSTEMS } from '../../src/engine/systems/deprecated.ts';
-import { runOf } from './runs.ts';
+import { runOf, SECOND } from './runs.ts';
 
 const TRAINS = SYSTEMS.find(({ scenario }) => scenario.name === 'trains')!;
-const SECOND = 1_000_000;
 
 test('measures over all keys of the only service equal the measures of the whole run', () => {
   const simulation = createSimulation(runOf(TRAINS.runs['cut-ap']!));

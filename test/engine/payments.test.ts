@@ -1,5 +1,6 @@
 /** Tests inter-bank payments, in which a payment switch calls the two banks' services. */
 import { expect, test } from 'vitest';
+import { SECOND } from './runs.ts';
 import { ENGINE_REVISION, createSimulation, parseScenario } from '../../src/engine/index.ts';
 import type { Intervention, Scenario, Setting, Simulation } from '../../src/engine/index.ts';
 import { parentOperation } from '../../src/engine/model.ts';
@@ -7,7 +8,6 @@ import { moneyIn, openIn } from '../../src/engine/scenario/money.ts';
 import { decodeLink, encodeLink } from '../../src/share/link.ts';
 import { upi } from '../../src/engine/systems/upi/scenario.ts';
 
-const SECOND = 1_000_000;
 const PAID_AT = 3 * SECOND;
 const LINE = 'bank-bengaluru-line';
 

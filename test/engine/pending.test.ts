@@ -1,6 +1,7 @@
 /** Tests how pending payments resolve: status checks, circuit breakers, rate limits and money conservation. */
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { SECOND } from './runs.ts';
 import {
   CHECKS,
   ENGINE_REVISION,
@@ -16,7 +17,6 @@ import type { SwarmConditions, SwarmObservation } from '../../src/engine/swarm/p
 import { upiEvening } from '../../src/engine/systems/upi-evening/scenario.ts';
 import { ANSWERS_LOST, upi } from '../../src/engine/systems/upi/scenario.ts';
 
-const SECOND = 1_000_000;
 const s = (seconds: number): number => Math.round(seconds * SECOND);
 const LINE = ['bank-bengaluru-line'];
 const ADDRESS = {

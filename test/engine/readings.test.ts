@@ -1,5 +1,6 @@
 /** Checks each measure against an independent recount. */
 import { describe, expect, test } from 'vitest';
+import { SECOND } from './runs.ts';
 import { ENGINE_REVISION, createSimulation } from '../../src/engine/index.ts';
 import type { OperationRecord, Run, Simulation } from '../../src/engine/index.ts';
 import { evaluate, simulationFor } from '../../src/engine/reading/evaluate.ts';
@@ -11,7 +12,6 @@ import { TRAINS } from '../../src/engine/systems/trains/index.ts';
 import { UPI_EVENING } from '../../src/engine/systems/upi-evening/index.ts';
 import { UPI } from '../../src/engine/systems/upi/index.ts';
 
-const SECOND = 1_000_000;
 type Test = (one: OperationRecord) => boolean;
 
 function at(seconds: number, run: Run): Simulation {

@@ -3,6 +3,7 @@
  * and without a spare host, while one datacentre is partitioned.
  */
 import { expect, test } from 'vitest';
+import { SECOND } from './runs.ts';
 import { createSimulation } from '../../src/engine/scenario/create.ts';
 import { ENGINE_REVISION } from '../../src/engine/scenario/types.ts';
 import type { ConsistencyLevelName, Scenario } from '../../src/engine/scenario/types.ts';
@@ -17,7 +18,6 @@ const LEVELS: readonly ConsistencyLevelName[] = [
   'LOCAL_QUORUM',
   'EACH_QUORUM',
 ];
-const SECOND = 1_000_000;
 
 /** Builds `centres` fully meshed datacentres, each with `machines` hosts and `copies` replicas of the key. */
 function scenarioOf(

@@ -3,6 +3,7 @@ import { createSimulation, ENGINE_REVISION } from '../../src/engine/index.ts';
 import type { Intervention, Run, Simulation } from '../../src/engine/index.ts';
 
 export const ms = (count: number): number => count * 1000;
+export const SECOND = ms(1000);
 export const ISLAND = ['mahim-causeway', 'dadar-sion-rail', 'harbour'];
 
 export function runOf(changes: Partial<Run>): Run {

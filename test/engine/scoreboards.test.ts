@@ -1,5 +1,6 @@
 /** The systems' scoreboards and their cases, against recounts from the history and the replicas. */
 import { expect, it } from 'vitest';
+import { SECOND } from './runs.ts';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { OperationRecord, Simulation } from '../../src/engine/index.ts';
 import { BUILT_IN_SYSTEMS, casesOf, evaluate, runOf } from '../../src/engine/internal.ts';
@@ -8,7 +9,6 @@ import { isRegisterAt } from '../../src/engine/scenario/key-operations.ts';
 import type { Setup } from '../../src/engine/systems/system.ts';
 import { focusOptions } from '../../src/worker/shared/focus.ts';
 
-const SECOND = 1_000_000;
 const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
 
 function play(name: string, setup: Setup, seconds: number) {

@@ -1,10 +1,9 @@
 /** Tests two services on the same hosts, which share the clocks, the network and the history. */
 import { expect, test } from 'vitest';
+import { SECOND } from './runs.ts';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { ClientSettings, Run, Scenario } from '../../src/engine/index.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
-
-const SECOND = 1_000_000;
 
 /** The Mumbai scenario with a Raft service for money and a Dynamo service for the feed. */
 function twoServices(): Scenario {

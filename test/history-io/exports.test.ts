@@ -1,6 +1,7 @@
 /** For every scenario, `check` on an exported history must agree with the online checker. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { SECOND } from '../engine/runs.ts';
 import { simulateRun } from '../../src/cli/report.ts';
 import {
   BUILT_IN,
@@ -18,7 +19,6 @@ import { explainedReportOfRun } from '../../src/worker/check/explained-report.ts
 import { read } from './history-files.ts';
 
 const RUNS = process.env['PROVE'] ? 2 : 1;
-const SECOND = 1_000_000;
 const PLAIN = { seed: 1, settings: [], interventions: [], engineRevision: ENGINE_REVISION };
 
 /** Every valid combination of scenario, strategy and mode. */

@@ -1,5 +1,6 @@
 /** Checks that late messages and slow clocks do not undo earlier progress. */
 import { expect, test } from 'vitest';
+import { SECOND } from '../engine/runs.ts';
 import { entriesFrom, lastIndex } from '../../src/engine/protocol/raft/log.ts';
 import type { RaftRecord } from '../../src/engine/protocol/raft/messages.ts';
 import { createRaft } from '../../src/engine/protocol/raft/raft.ts';
@@ -7,8 +8,6 @@ import { raftConfig } from '../../src/engine/protocol/raft/settings.ts';
 import { createRegisters } from '../../src/engine/protocol/state-machine/register.ts';
 import * as dynamo from '../trace/dynamo/cluster.ts';
 import { Cluster } from '../trace/raft/cluster.ts';
-
-const SECOND = 1_000_000;
 
 /** Returns a cluster whose leader and follower have both compacted their logs. */
 function compacted(): Cluster {

@@ -1,6 +1,7 @@
 /** Checks chart data (columns, fault bands, message rates, replica lag) against a recount of the run. */
 import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
+import { SECOND } from '../engine/runs.ts';
 import { createSimulation, ENGINE_REVISION } from '../../src/engine/index.ts';
 import type { Intervention, Mode, Run } from '../../src/engine/index.ts';
 import { bandsOf } from '../../src/ui/panels/charts/bands.ts';
@@ -15,8 +16,6 @@ import {
 import { takeSlice } from '../../src/worker/run/slice.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
-
-const SECOND = 1_000_000;
 
 function crowd(mode: Mode, interventions: Intervention[] = []): Run {
   const more = { settings: [], seed: 5, interventions, engineRevision: ENGINE_REVISION };

@@ -4,6 +4,7 @@
  */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { SECOND } from '../engine/runs.ts';
 import { LinearizabilityChecker } from '../../src/engine/checker/linearizability.ts';
 import { eventsOf } from '../../src/engine/history/recorder.ts';
 import { createSimulation, judgeLinearizable } from '../../src/engine/index.ts';
@@ -12,7 +13,6 @@ import { ENGINE_REVISION } from '../../src/engine/scenario/types.ts';
 import { runHistories } from '../../src/history-io/run-histories.ts';
 
 const RUNS = process.env['PROVE'] ? 1000 : 50;
-const SECOND = 1_000_000;
 
 const begin = (mode: Mode, seed: number, interventions: Intervention[]): Simulation =>
   createSimulation(

@@ -1,10 +1,10 @@
 /** Once replicas converge, the reported lost writes must add up to the missing money. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { SECOND } from '../engine/runs.ts';
 import { amountOf, createSimulation, mumbai } from '../../src/engine/index.ts';
 import type { Intervention, Run } from '../../src/engine/index.ts';
 
-const SECOND = 1_000_000;
 const WALLET = 'wallet';
 const FIBRES = mumbai.fibres.map(({ id }) => id);
 const CUTS = mumbai.cuts.map(({ fibres }) => fibres);

@@ -1,13 +1,13 @@
 /** Checks on full runs that violations are attributed to clock skew or a bug only if there is one. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { SECOND } from '../engine/runs.ts';
 import { createSimulation } from '../../src/engine/scenario/create.ts';
 import { MUMBAI_FIBRES } from '../../src/engine/scenario/library/mumbai.ts';
 import { mumbaiIslandCut } from '../../src/engine/scenario/library/mumbai-island-cut.ts';
 import { ENGINE_REVISION } from '../../src/engine/scenario/types.ts';
 import type { Intervention, Run } from '../../src/engine/scenario/types.ts';
 
-const SECOND = 1_000_000;
 const RUNS = process.env['PROVE'] ? 400 : 5;
 
 /** The smallest replication factor at which each level is valid. */

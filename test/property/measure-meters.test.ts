@@ -1,6 +1,7 @@
 /** Checks each displayed metric against a recount of the history or the replica states. */
 import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
+import { SECOND } from '../engine/runs.ts';
 import type { OperationRecord } from '../../src/engine/history/history.ts';
 import type { Flight, Observer, ReplicaView } from '../../src/engine/kernel/ports.ts';
 import { ExactQuantiles } from '../../src/engine/measure/quantiles.ts';
@@ -15,8 +16,6 @@ import type { Intervention, Mode } from '../../src/engine/scenario/types.ts';
 import { ENGINE_REVISION } from '../../src/engine/scenario/types.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
-
-const SECOND = 1_000_000;
 
 test('incremental quantiles match a sorted array, also in an independent clone', () => {
   const numbers = fc.array(fc.nat(5000), { maxLength: 1500, size: 'max' });

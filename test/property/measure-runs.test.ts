@@ -1,6 +1,7 @@
 /** Checks the metrics of Raft and Dynamo runs with partitions and crashes against a recount. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { SECOND } from '../engine/runs.ts';
 import { LinearizabilityChecker } from '../../src/engine/checker/linearizability.ts';
 import { StalenessMeter } from '../../src/engine/checker/staleness.ts';
 import type { OperationRecord } from '../../src/engine/history/history.ts';
@@ -9,7 +10,6 @@ import { createSimulation } from '../../src/engine/scenario/create.ts';
 import type { Simulation } from '../../src/engine/scenario/simulation.ts';
 import type { Intervention, Run } from '../../src/engine/scenario/types.ts';
 
-const SECOND = 1_000_000;
 const base = (mode: NonNullable<Run['mode']>, seed: number): Run => ({
   scenario: 'mumbai-island-cut',
   mode,

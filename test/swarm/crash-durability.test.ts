@@ -4,6 +4,7 @@
  * `periodic` it loses some and must report each with its cause.
  */
 import { expect, test, vi } from 'vitest';
+import { SECOND } from '../engine/runs.ts';
 import { createSimulation } from '../../src/engine/index.ts';
 import type {
   ClientSettings,
@@ -25,7 +26,6 @@ vi.setConfig({ testTimeout: 900_000 });
 const INSTANTS = process.env['PROVE'] ? 1000 : 60;
 const CRASHES_A_RUN = 4;
 const RUNS = INSTANTS / CRASHES_A_RUN;
-const SECOND = 1_000_000;
 const END = 14 * SECOND;
 const KEYS = mumbai.hosts.map((_, i) => `wallet-${i}`);
 const CRASH = purpose('test/crash');

@@ -2,6 +2,7 @@
  * A random Dynamo run on the Mumbai topology. The seed picks consistency levels, read repair, disks, loss, cuts
  * and crashes. At REPAIRED_AT all faults heal and clients stop, leaving time to converge.
  */
+import { SECOND } from '../engine/runs.ts';
 import { mix32 } from '../../src/engine/causality/hash.ts';
 import type { DynamoScenarioSettings } from '../../src/engine/index.ts';
 import type { DynamoState } from '../../src/engine/protocol/dynamo/types.ts';
@@ -12,7 +13,6 @@ import { ENGINE_REVISION } from '../../src/engine/scenario/types.ts';
 import type { Intervention, Scenario } from '../../src/engine/scenario/types.ts';
 
 const MS = 1000;
-const SECOND = 1000 * MS;
 export const REPAIRED_AT = 8 * SECOND;
 export const END = 16 * SECOND;
 

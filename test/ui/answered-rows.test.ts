@@ -6,9 +6,8 @@ import { merging } from '../../src/engine/systems/merging/scenario.ts';
 import { answeredRows } from '../../src/ui/text/counts.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
 import { en } from '../../src/i18n/en.ts';
-import { ISLAND, pay, runOf } from '../engine/runs.ts';
+import { ISLAND, pay, runOf, SECOND } from '../engine/runs.ts';
 
-const SECOND = 1_000_000;
 const CUT: Intervention = { kind: 'cut', at: 1.5 * SECOND, fibres: ISLAND };
 const ROAMING: Intervention[] = [
   pay(2 * SECOND, 'asha', 100),

@@ -10,10 +10,9 @@ import { LANGUAGE_CHOICES, loadWords } from '../../src/i18n/load.ts';
 import type { Language } from '../../src/i18n/load.ts';
 import { takePicture } from '../../src/worker/run/picture.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
-import { runOf } from '../engine/runs.ts';
+import { runOf, SECOND } from '../engine/runs.ts';
 
 const TRAINS = SYSTEMS.find(({ scenario }) => scenario.name === 'trains')!;
-const SECOND = 1_000_000;
 
 /** The map's value labels by site, `seconds` into a run whose north is partitioned from 20 to 40 s. */
 async function signsAt(name: string, seconds: number, language: Language = 'en') {

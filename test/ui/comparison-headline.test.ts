@@ -7,12 +7,11 @@ import { loadCompareMessages } from '../../src/i18n/catalogues.ts';
 import { loadWords } from '../../src/i18n/load.ts';
 import { metricsOf } from '../../src/worker/shared/metrics.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
-import { ISLAND, pay, simulated } from '../engine/runs.ts';
+import { ISLAND, pay, simulated, SECOND } from '../engine/runs.ts';
 import { runOf } from './runs.ts';
 
 type System = Parameters<typeof headlineOf>[2][number];
 
-const SECOND = 1_000_000;
 const CUT: Intervention = { kind: 'cut', at: 3 * SECOND, fibres: ISLAND };
 
 function played(modes: readonly Mode[], seconds: number, changes: Partial<Run>): System[] {

@@ -1,7 +1,7 @@
 /** Editing a shared list and a shared text from the phones, during and after a partition. */
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import { expect, test } from 'vitest';
-import type { Language } from '../../src/store/state/state.ts';
+import type { Language } from '../../src/engine/internal.ts';
 import { mapModel } from '../../src/ui/page/map/map-model.ts';
 import { stableMapSummary } from '../../src/ui/page/map/stable-summary.ts';
 import { renderApp } from './render-app.tsx';

@@ -2,6 +2,7 @@
 import { fireEvent, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it, vi } from 'vitest';
+import { SECOND } from '../engine/runs.ts';
 import type { Run } from '../../src/engine/index.ts';
 import { builtInSystem } from '../../src/engine/internal.ts';
 import { renderApp } from './render-app.tsx';
@@ -9,7 +10,6 @@ import type { RenderedApp } from './render-app.tsx';
 
 vi.setConfig({ testTimeout: 120_000 });
 const SOON = { timeout: 15_000 };
-const SECOND = 1_000_000;
 
 async function openSystem(name: string, stage: Run['scenario'] = name): Promise<RenderedApp> {
   const house = await renderApp({ free: true });

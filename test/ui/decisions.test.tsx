@@ -2,6 +2,7 @@
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it, vi } from 'vitest';
+import { SECOND } from '../engine/runs.ts';
 import { createSimulation } from '../../src/engine/index.ts';
 import { builtInSystem, valuesOf } from '../../src/engine/internal.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
@@ -12,7 +13,6 @@ import type { RenderedApp } from './render-app.tsx';
 
 vi.setConfig({ testTimeout: 120_000 });
 const SOON = { timeout: 30_000 };
-const SECOND = 1_000_000;
 
 const batch = vi.hoisted(() => ({ waiting: [] as (() => void)[] }));
 vi.mock('../../src/worker/batch/client.ts', () => {

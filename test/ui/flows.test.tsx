@@ -2,9 +2,10 @@
 import { fireEvent, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
 import { expect, it, vi } from 'vitest';
+import { SECOND } from '../engine/runs.ts';
 import type { Scenario } from '../../src/engine/index.ts';
 import { mumbai } from '../../src/engine/scenario/library/mumbai.ts';
-import type { Language } from '../../src/store/state/state.ts';
+import type { Language } from '../../src/engine/internal.ts';
 import { LiveMap } from '../../src/ui/page/map/map-wiring.tsx';
 import { loadFlowWords } from '../../src/i18n/catalogues.ts';
 import { renderApp } from './render-app.tsx';
@@ -12,7 +13,6 @@ import type { RenderedApp } from './render-app.tsx';
 
 vi.setConfig({ testTimeout: 120_000 });
 const SOON = { timeout: 15_000 };
-const SECOND = 1_000_000;
 
 async function open(stage: string | Scenario, language: Language = 'en'): Promise<RenderedApp> {
   const house = await renderApp({ free: true, language, map: <LiveMap /> });

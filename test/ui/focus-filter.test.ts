@@ -9,10 +9,9 @@ import { lifelinesOf } from '../../src/ui/panels/space-time/lifelines.ts';
 import { logFocusFilter } from '../../src/ui/text/focus-filter.ts';
 import { slotsOf } from '../../src/ui/text/slots.ts';
 import { DiagramBuilder } from '../../src/worker/space-time/diagram-builder.ts';
-import { runOf } from '../engine/runs.ts';
+import { runOf, SECOND } from '../engine/runs.ts';
 
 const TRAINS = SYSTEMS.find(({ scenario }) => scenario.name === 'trains')!;
-const SECOND = 1_000_000;
 const { scenario } = MERGING;
 const focusedOn = (service: string, key: string): Scenario => ({
   ...scenario,

@@ -4,7 +4,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { LESSONS, mumbai } from '../../src/engine/index.ts';
 import { playerOf } from '../../src/store/lesson/player.ts';
 import { builtInLesson } from '../../src/store/lesson/talks.ts';
-import type { Language } from '../../src/store/state/state.ts';
+import type { Language } from '../../src/engine/internal.ts';
 import { ENTRIES } from '../../src/ui/panels/glossary/entries.ts';
 import { en as says } from '../../src/i18n/glossary/en.ts';
 import { GLOSSARY_TERMS, findTerms } from '../../src/i18n/glossary/terms.ts';

@@ -1,7 +1,8 @@
 /** The opening's captions at each step and in each language, generated from the actual run. */
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it, vi } from 'vitest';
-import type { Beat, Language, State } from '../../src/store/state/state.ts';
+import type { Language } from '../../src/engine/internal.ts';
+import type { Beat, State } from '../../src/store/state/state.ts';
 import { captionText } from '../../src/ui/text/caption-text.ts';
 import { renderApp } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';

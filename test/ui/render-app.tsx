@@ -8,7 +8,8 @@ import { enterPresenterOnPageDown } from '../../src/ui/panels/presenter/presente
 import { fetchPanels } from '../../src/ui/page/panels.tsx';
 import { AppShell } from '../../src/ui/shell/app-shell.tsx';
 import { createScreen } from '../../src/ui/base/screen.ts';
-import type { Language, State } from '../../src/store/state/state.ts';
+import type { Language } from '../../src/engine/internal.ts';
+import type { State } from '../../src/store/state/state.ts';
 import { loadWords } from '../../src/i18n/load.ts';
 import type { Messages } from '../../src/i18n/en.ts';
 import { openAppHarness } from '../worker/app-harness.ts';

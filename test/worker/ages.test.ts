@@ -1,12 +1,12 @@
 /** How a phone's summary tracks the age of its last reply. */
 import { expect, test } from 'vitest';
+import { SECOND } from '../engine/runs.ts';
 import { createSimulation } from '../../src/engine/index.ts';
 import { ENGINE_REVISION } from '../../src/engine/index.ts';
 import type { Run } from '../../src/engine/index.ts';
 import { trains } from '../../src/engine/systems/trains/scenario.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
 
-const SECOND = 1_000_000;
 const looks = (at: number) =>
   ({ kind: 'invoke', at, client: 'kabir', act: { kind: 'check', key: 'expected' } }) as const;
 

@@ -3,13 +3,11 @@ import { describe, expect, test, vi } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Mode, Run } from '../../src/engine/index.ts';
 import type { UntimedIntervention } from '../../src/store/state/state.ts';
-import { ISLAND, simulated } from '../engine/runs.ts';
+import { ISLAND, simulated, SECOND } from '../engine/runs.ts';
 import { openAppHarness } from './app-harness.ts';
 import type { AppHarness, AppHarnessOptions } from './app-harness.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
-
-const SECOND = 1_000_000;
 
 interface SystemSnapshot {
   readonly run: Run;

@@ -1,5 +1,6 @@
 /** Each kind of fault through RunHost: summaries, frames, undo, redo and seeking. */
 import { expect, test, vi } from 'vitest';
+import { SECOND } from '../engine/runs.ts';
 import { createSimulation, ENGINE_REVISION } from '../../src/engine/index.ts';
 import { decodeFrame } from '../../src/worker/shared/frame.ts';
 import type { UntimedIntervention } from '../../src/worker/shared/messages.ts';
@@ -7,7 +8,6 @@ import { RunHost } from '../../src/worker/run/run-host.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
-const SECOND = 1_000_000;
 const NONE = { blocked: [], held: [], fibres: {}, hosts: {}, moved: {} };
 
 const FAULTS: readonly UntimedIntervention[] = [

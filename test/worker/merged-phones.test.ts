@@ -1,5 +1,6 @@
 /** Staleness shown on phones and value labels for mergeable data and for multi-key services. */
 import { expect, test } from 'vitest';
+import { SECOND } from '../engine/runs.ts';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { ChangeFields, Intervention, Run, Scenario } from '../../src/engine/index.ts';
 import { merging } from '../../src/engine/systems/merging/scenario.ts';
@@ -7,7 +8,6 @@ import { trains } from '../../src/engine/systems/trains/scenario.ts';
 import { takePicture } from '../../src/worker/run/picture.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
 
-const SECOND = 1_000_000;
 const APART = merging.cuts[0]!.fibres;
 
 const act = (at: number, client: string, key: string, name: string, fields: ChangeFields) =>

@@ -1,5 +1,6 @@
 /** Readings of another strategy on the page, and the runs behind a grid. */
 import { expect, it } from 'vitest';
+import { SECOND } from '../engine/runs.ts';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Run, Simulation } from '../../src/engine/index.ts';
 import { builtInSystem, evaluate, runOf } from '../../src/engine/internal.ts';
@@ -7,7 +8,6 @@ import type { Reading } from '../../src/engine/internal.ts';
 import { gridRun } from '../../src/store/run/grid-runs.ts';
 import { OtherRunCache } from '../../src/worker/run/other-runs.ts';
 
-const SECOND = 1_000_000;
 const monsoon = builtInSystem('monsoon-2023')!;
 const whatif = builtInSystem('whatif')!;
 

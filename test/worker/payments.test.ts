@@ -1,12 +1,12 @@
 /** The payment switch and the bank store different datatypes under the same key. */
 import { expect, test } from 'vitest';
+import { SECOND } from '../engine/runs.ts';
 import { ENGINE_REVISION, createSimulation } from '../../src/engine/index.ts';
 import type { Run } from '../../src/engine/index.ts';
 import { upi } from '../../src/engine/systems/upi/scenario.ts';
 import { RunHost } from '../../src/worker/run/run-host.ts';
 import { checkpointAt } from './opening-run.ts';
 
-const SECOND = 1_000_000;
 const ADDRESS = 'bank-mumbai:meera';
 
 test('only the switch’s replicas display a payment list, not the bank’s', () => {

@@ -1,11 +1,11 @@
 /** What the map predicts for a departure board must match the replies to actual reads there. */
 import { expect, test } from 'vitest';
+import { SECOND } from '../engine/runs.ts';
 import { createSimulation, ENGINE_REVISION } from '../../src/engine/index.ts';
 import type { OperationRecord, Run } from '../../src/engine/index.ts';
 import { SYSTEMS } from '../../src/engine/systems/deprecated.ts';
 
 const TRAINS = SYSTEMS.find(({ scenario }) => scenario.name === 'trains')!;
-const SECOND = 1_000_000;
 /** Reads within this margin of the cut or repair are skipped, as their replies may span the change. */
 const PATIENCE = SECOND;
 const TURNS = [20, 40].map((at) => at * SECOND);

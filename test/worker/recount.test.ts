@@ -7,11 +7,10 @@ import { eventsOf } from '../../src/engine/history/recorder.ts';
 import { answeredRows, sinceCut } from '../../src/ui/text/counts.ts';
 import { en } from '../../src/i18n/en.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
-import { ISLAND, runOf } from '../engine/runs.ts';
+import { ISLAND, runOf, SECOND } from '../engine/runs.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
-const SECOND = 1_000_000;
 const CUT_AT = 3 * SECOND;
 const SETTINGS = [{ path: 'crowd.size', value: 200 }];
 const SOUTH = ['nariman-point', 'worli'];

@@ -1,5 +1,6 @@
 /** A link's title, start time, autoplay and lock take effect for the recipient. */
 import { describe, expect, test } from 'vitest';
+import { SECOND } from '../engine/runs.ts';
 import { ENGINE_REVISION } from '../../src/engine/index.ts';
 import type { Run } from '../../src/engine/index.ts';
 import { LINK_DEFAULTS, decodeLink, encodeLink } from '../../src/share/link.ts';
@@ -8,7 +9,6 @@ import { openAppHarness } from './app-harness.ts';
 import type { AppHarness, AppHarnessOptions } from './app-harness.ts';
 
 const ISLAND = ['mahim-causeway', 'dadar-sion-rail', 'harbour'];
-const SECOND = 1_000_000;
 
 /** Free play with South Mumbai partitioned, paused at 8 s. */
 function cutOff(): AppHarness {

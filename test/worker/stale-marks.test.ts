@@ -4,9 +4,7 @@ import { createSimulation } from '../../src/engine/index.ts';
 import type { Mode } from '../../src/engine/index.ts';
 import { takePicture } from '../../src/worker/run/picture.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
-import { ISLAND, pay, runOf } from '../engine/runs.ts';
-
-const SECOND = 1_000_000;
+import { ISLAND, pay, runOf, SECOND } from '../engine/runs.ts';
 
 /** The stale replicas at this time, and each phone's staleness in seconds. */
 function behind(

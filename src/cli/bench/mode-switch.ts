@@ -3,6 +3,7 @@
  * painted run is recognised by its trace hash, which is precomputed here.
  */
 import type { Page } from 'playwright';
+import { SECOND } from '../../engine/internal.ts';
 import { createSimulation } from '../../engine/index.ts';
 import type { Micros, Mode, Run } from '../../engine/index.ts';
 import { NO_CHROMIUM, withBuiltPage } from './page.ts';
@@ -19,7 +20,6 @@ import { measuredRow, median, notMeasured } from './rows.ts';
 import type { BenchRow } from './rows.ts';
 import { CAN_SLOW, withCpuThrottle } from './cpu-throttle.ts';
 
-const SECOND = 1_000_000;
 const SLOWER = 4;
 /**
  * Delay before the click. Playwright's `hover` and a new DevTools session cause a full repaint, which must not be

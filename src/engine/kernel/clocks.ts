@@ -1,11 +1,9 @@
 /** Host clocks, with skew and drift. */
-import { unboxed } from '../model.ts';
+import { unboxed, SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
 import type { Core } from './core.ts';
 import type { Replica } from './replica.ts';
 import type { HostSpec } from './spec.ts';
-
-const SECOND: Micros = 1_000_000;
 
 type Owner = Pick<Replica, 'host' | 'clockOffset'>;
 

@@ -2,6 +2,7 @@
  * Experiments on small systems from the Dynamo paper and the Cassandra manual. The results are exact, not
  * statistical.
  */
+import { SECOND } from '../model.ts';
 import type {
   Intervention,
   LatencySpec,
@@ -11,7 +12,6 @@ import type {
 import type { Experiment, Published } from './experiment.ts';
 
 const MS = 1000;
-const SECOND = 1000 * MS;
 const CITY: LatencySpec = { kind: 'uniform', min: 5 * MS, max: 10 * MS };
 const WALLET = { wallet: 500 };
 

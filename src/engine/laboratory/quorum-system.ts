@@ -2,11 +2,11 @@
  * The idealized quorum system of the papers: each replica is one link from the coordinator, with no processing
  * time, disk, repair or failures. One client writes and others read back.
  */
+import { SECOND } from '../model.ts';
 import type { Micros } from '../model.ts';
 import type { DynamoScenarioSettings } from '../protocol/dynamo/settings-schema.ts';
 import type { ClassLatencies, ClientSettings, LatencySpec, Scenario } from '../scenario/types.ts';
 
-const SECOND = 1_000_000;
 /** The longest allowed timer, used to disable timers that must not fire during a run. */
 const NEVER = 3600 * SECOND;
 /** Time between writes. It outlasts the latency tails, and idle time costs nothing to simulate. */

@@ -2,12 +2,11 @@
  * Tracks lease reads served while another leader may exist, because clock drift exceeds the configured bound (Raft
  * dissertation 6.4.1). Staleness of these reads is not a bug in Raft.
  */
+import { SECOND } from '../model.ts';
 import { ByOperation } from '../history/by-operation.ts';
 import type { Slot } from '../kernel/ports.ts';
 import type { OperationId, ReplicaId } from '../model.ts';
 import type { LiveRunState, World } from './world.ts';
-
-const SECOND = 1_000_000;
 
 export class Leases {
   private readonly world: World;

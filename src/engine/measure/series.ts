@@ -1,4 +1,5 @@
 /** Data for the live charts: availability by partition side, and totals per second. */
+import { SECOND } from '../model.ts';
 import { ChunkedList } from '../history/chunked-list.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { Micros } from '../model.ts';
@@ -7,8 +8,6 @@ import { nearestRankQuantile } from './latency.ts';
 import type { Measures, Period, SecondSummary } from './measures.ts';
 import { siteComponents } from './world.ts';
 import type { World } from './world.ts';
-
-const SECOND: Micros = 1_000_000;
 
 interface Count {
   answered: number;

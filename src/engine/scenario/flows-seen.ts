@@ -8,7 +8,7 @@ import { KINDS } from '../datatypes/index.ts';
 import { stepId } from '../datatypes/record.ts';
 import type { OperationRecord } from '../history/history.ts';
 import type { ServiceCallHop } from '../measure/call-paths.ts';
-import { parentOperation } from '../model.ts';
+import { parentOperation, SECOND } from '../model.ts';
 import type { ClientId, Content, HeldVersion, Key, Micros, OperationId } from '../model.ts';
 import type { AwaitedCalls } from '../protocol/record.ts';
 import type { Flows } from './flows.ts';
@@ -69,7 +69,6 @@ export interface FlowsSeen {
   readonly inFlight: number | null;
 }
 
-const SECOND = 1_000_000;
 const kindsOf = kindsAmong(KINDS);
 
 /** Reads each replica once, and only if its service is asked for. */

@@ -1,4 +1,5 @@
 /** The current state of interbank payments as plain data: balances, pending calls and each phone's last payment. */
+import { isServed } from '../measure/availability.ts';
 import { paymentsOf } from '../datatypes/flow/record.ts';
 import type { Payment } from '../datatypes/flow/record.ts';
 import { isOver } from '../datatypes/flow/tables.ts';
@@ -97,9 +98,6 @@ const lastAnswerAt = (hops: readonly ServiceCallHop[]): Micros =>
 const isPending = (flows: FlowQueries, id: OperationId): boolean =>
   flows.inquiry(id)?.told === null;
 
-export const hasDefiniteReply = ({ outcome }: OperationRecord): boolean =>
-  outcome === 'ok' || outcome === 'declined';
-
 /** True if the payment is from or to this bank. */
 export const needsBank = (record: OperationRecord, bank: string): boolean =>
   [record.op.key, String(paymentFieldsOf(record)?.['to'])].some(
@@ -122,7 +120,7 @@ function bystandersOf(
   if (!worst) return null;
   const [bank, { since }] = worst;
   const others = closed.filter((one) => one.invokedAt >= since && !needsBank(one, bank));
-  return { bank, asked: others.length, answered: others.filter(hasDefiniteReply).length };
+  return { bank, asked: others.length, answered: others.filter(isServed).length };
 }
 
 function tallyOf(
@@ -136,7 +134,7 @@ function tallyOf(
   const paidLate = ended.filter(({ stage }) => stage === 'paid').length;
   return {
     asked: closed.length,
-    answered: closed.filter(hasDefiniteReply).length,
+    answered: closed.filter(isServed).length,
     turnedAway: closed.filter(({ why }) => why === 'breaker-open').length,
     werePending: late.length,
     pending: late.filter(({ id }) => isPending(flows, id)).length,

@@ -2,6 +2,7 @@
  * Validation beyond the schema: ids exist and are unique, minima do not exceed maxima, and a service's hosts are
  * connected. Each check returns its first problem, or null.
  */
+import { SECOND } from '../model.ts';
 import { checkIds, fieldConflict, unknown } from '../validation/checks.ts';
 import type { ValidationFailure } from '../validation/checks.ts';
 import { checkLatency } from '../validation/latency.ts';
@@ -195,8 +196,6 @@ function reachOf({ sites, fibres }: Scenario): (site: string) => ReadonlySet<str
     return reached;
   };
 }
-
-const SECOND = 1_000_000;
 
 /**
  * Rejects scenarios with too many messages per second, which a small file can easily request. The estimate is a

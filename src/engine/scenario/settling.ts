@@ -2,6 +2,7 @@
  * How long replicas get to converge. Eventual consistency is violated only once the network has been healthy, and
  * the replicas have made no progress, for long enough that every repair mechanism has had its turn.
  */
+import { SECOND } from '../model.ts';
 import { sample } from '../kernel/delay.ts';
 import type { Micros } from '../model.ts';
 import { protocolSetup } from './protocol-setup.ts';
@@ -13,7 +14,6 @@ import type { Mode, Scenario } from './types.ts';
 /** Sequential fsyncs in one election or exchange. Each is assumed to take the `SLOW` quantile. */
 const SYNCS = 4;
 const SLOW = 0.999;
-const SECOND: Micros = 1_000_000;
 
 /** The longest settling time of any service; Infinity if one has only read repair. */
 export function settlingTime(scenario: Scenario, modeOf: (service: string) => Mode): Micros {

@@ -3,6 +3,7 @@
  * a fault timeline. All faults are then repaired, with time left to tell slow recovery from none. The run is plain
  * data, so it can be shared as a link and replayed.
  */
+import { SECOND } from '../model.ts';
 import type { DynamoScenarioSettings } from '../protocol/dynamo/settings-schema.ts';
 import type { RaftScenarioSettings } from '../protocol/raft/settings-schema.ts';
 import { modePreset } from '../scenario/presets.ts';
@@ -39,7 +40,6 @@ export interface SwarmRun extends Run {
 const isLogged = (mode: Mode): boolean => modePreset(mode).agreesBy === 'log';
 
 const MS = 1000;
-const SECOND = 1000 * MS;
 /** Time at which all faults are repaired. */
 export const REPAIRED_AT = 40 * SECOND;
 /** Time by which the system must have recovered. */

@@ -1,5 +1,5 @@
 /** Messages for choosing which service and key the page focuses on. */
-import type { Language } from '../language.ts';
+import type { Language } from '../../engine/internal.ts';
 import { upperFirst } from './record.ts';
 
 interface FocusLabels {

@@ -1,6 +1,6 @@
 /** Messages for editing a shared list or text. */
 import { count } from '../format.ts';
-import type { Language } from '../language.ts';
+import type { Language } from '../../engine/internal.ts';
 
 interface Sheet {
   /** The input field's text, and the label of its submit button. */

@@ -1,5 +1,5 @@
 /** Display names of all modes that a service can run in. */
-import type { Language } from '../language.ts';
+import type { Language } from '../../engine/internal.ts';
 import { dynamo } from './dynamo.ts';
 import { raft } from './raft.ts';
 import type { ModeLabels } from './record.ts';

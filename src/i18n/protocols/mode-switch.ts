@@ -1,5 +1,5 @@
 /** Describes the replicas' starting state after a mid-run switch to each mode. Loaded only with the switch panel. */
-import type { Language } from '../language.ts';
+import type { Language } from '../../engine/internal.ts';
 import type { modeLabelsIn } from './index.ts';
 
 type Mode = keyof ReturnType<typeof modeLabelsIn>;

@@ -1,5 +1,5 @@
 /** Display names of one mode. */
-import type { Language } from '../language.ts';
+import type { Language } from '../../engine/internal.ts';
 
 export interface ModeLabels {
   /** Plain-language description shown with the term. */

@@ -4,6 +4,7 @@
  * previous mode becomes the prefetched one.
  */
 import type { StoreApi } from 'zustand/vanilla';
+import { SECOND } from '../../engine/internal.ts';
 import { isSameExceptInterventions } from '../../engine/index.ts';
 import type { Run } from '../../engine/index.ts';
 import type { OpenChannel } from '../../worker/client/channel.ts';
@@ -24,7 +25,6 @@ const PART_OPERATIONS = 2500;
 const PAINT_FRAMES = 2;
 /** Delay before retrying a run whose code failed to download. */
 const RETRY_MS = 10_000;
-const SECOND = 1_000_000;
 
 /** Prefetch only for a single healthy run; compared runs need the CPU cores themselves. */
 const isOneRun = ({ beat, lanes, trouble }: State): boolean =>

@@ -31,7 +31,8 @@ import { focusOf } from '../run/focus.ts';
 import { RUN_END } from '../run/pacing.ts';
 import { switched } from '../run/tuning.ts';
 import type { App } from '../state/app.ts';
-import type { Language, State } from '../state/state.ts';
+import type { Language } from '../../engine/internal.ts';
+import type { State } from '../state/state.ts';
 import { saveLessonDraft, loadLessonDraft, lessonDraftKey } from './draft-storage.ts';
 import { readingsOf } from './questions.ts';
 

@@ -1,4 +1,4 @@
-import type { Language } from '../state/state.ts';
+import type { Language } from '../../engine/internal.ts';
 
 /**
  * The first supported browser language, or null. The script in index.html makes the same choice, in order to hide

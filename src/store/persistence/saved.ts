@@ -4,7 +4,8 @@
  * ignored.
  */
 import type { Micros } from '../../engine/index.ts';
-import type { Language, State, Theme, TrafficLevel } from '../state/state.ts';
+import type { Language } from '../../engine/internal.ts';
+import type { State, Theme, TrafficLevel } from '../state/state.ts';
 import type { Storage } from '../state/storage.ts';
 
 /** No-op storage for when the browser blocks access. */

@@ -1,7 +1,8 @@
 /** Requests by site and replica, counted incrementally as the history grows. */
 import type { ClientId, Micros, OperationRecord } from '../../engine/index.ts';
 import type { RunSummary } from '../../worker/shared/slice-types.ts';
-import { isAnsweredOperation, leadingViolation, outcomesOf, witnessesOf } from './recounts.ts';
+import { isServed } from '../../engine/internal.ts';
+import { leadingViolation, outcomesOf, witnessesOf } from './recounts.ts';
 import { RunningCount } from './running-count.ts';
 
 /** Counts of completed operations from one site to one replica. */
@@ -33,7 +34,7 @@ class RequestCounter {
       );
     counts.first = Math.min(counts.first, position);
     if (counts.client !== client) counts.client = null;
-    if (isAnsweredOperation(one)) counts.answered++;
+    if (isServed(one)) counts.answered++;
     counts.closed++;
   }
 }

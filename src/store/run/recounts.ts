@@ -1,12 +1,10 @@
 /** Incremental history statistics that the dashboard and the map need on every update. */
+import { isServed } from '../../engine/internal.ts';
 import type { FoundViolation, OperationRecord } from '../../engine/index.ts';
 import type { RunSummary } from '../../worker/shared/slice-types.ts';
 import { RunningCount } from './running-count.ts';
 
 type Operations = readonly OperationRecord[];
-
-export const isAnsweredOperation = ({ outcome }: OperationRecord): boolean =>
-  outcome === 'ok' || outcome === 'declined';
 
 /** Counts of completed operations. */
 export interface Outcomes {
@@ -26,7 +24,7 @@ class Recount {
 
   closed(one: OperationRecord): void {
     this.outcomes.closed++;
-    if (isAnsweredOperation(one)) this.outcomes.answered++;
+    if (isServed(one)) this.outcomes.answered++;
     if (one.outcome === 'unknown') this.outcomes.unknown++;
   }
 }

@@ -1,4 +1,5 @@
-export type Language = 'en' | 'hi-Latn' | 'hi';
+import type { Language } from '../../engine/internal.ts';
+
 export type Theme = 'system' | 'light' | 'dark';
 
 /** User preferences, independent of the run. */

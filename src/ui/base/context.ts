@@ -2,9 +2,9 @@
 import { createContext, use } from 'react';
 import { useStore } from 'zustand';
 import type { StoreApi } from 'zustand/vanilla';
-import type { SystemRecord, SystemText } from '../../engine/internal.ts';
+import type { SystemRecord, SystemText, Language } from '../../engine/internal.ts';
 import type { App } from '../../store/state/app.ts';
-import type { Actions, Language, State } from '../../store/state/state.ts';
+import type { Actions, State } from '../../store/state/state.ts';
 import type { Messages } from '../../i18n/en.ts';
 import type { ValueKind } from '../../i18n/datatypes/record.ts';
 import type { Screen } from './screen.ts';

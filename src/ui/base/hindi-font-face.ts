@@ -1,6 +1,6 @@
 /** Declares the Devanagari web font. Lazy-loaded only if the device lacks Hindi glyphs or the rupee sign. */
 import '@fontsource-variable/noto-sans-devanagari/wght.css';
-import type { Language } from '../../store/state/state.ts';
+import type { Language } from '../../engine/internal.ts';
 
 /** Must match the name in `--sans`, where it follows the system fonts. */
 const FAMILY = 'Noto Sans Devanagari Variable';

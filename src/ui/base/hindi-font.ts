@@ -1,4 +1,4 @@
-import type { Language } from '../../store/state/state.ts';
+import type { Language } from '../../engine/internal.ts';
 
 /** A code point that no font has, so it renders as the missing-glyph box. */
 const MISSING_GLYPH = '\u{10fffd}';

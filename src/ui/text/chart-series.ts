@@ -1,9 +1,8 @@
 /** Converts a run's per-second metrics into points for the dashboard's charts. */
+import { SECOND } from '../../engine/internal.ts';
 import type { Availability, Micros, SecondSummary } from '../../engine/index.ts';
 import type { Metrics, ShownSide } from '../../store/state/state.ts';
 import { sumAvailability } from './figures.ts';
-
-export const SECOND: Micros = 1_000_000;
 
 /** Length of the "recent" window, in seconds. */
 const RECENT = 3;

@@ -1,6 +1,6 @@
 /** Text for verdicts: a violation's summary, or an order that explains all replies. "See why" has the details. */
 import type { FoundViolation, OperationRecord, Scenario, Verdict } from '../../engine/index.ts';
-import { isAnsweredOperation } from '../../store/run/recounts.ts';
+import { isServed } from '../../engine/internal.ts';
 import type { Outcomes } from '../../store/run/recounts.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { personName } from '../../i18n/names.ts';
@@ -154,7 +154,7 @@ function forkText(
 export function operationsWithReplies(
   operations: readonly OperationRecord[],
 ): readonly OperationRecord[] {
-  return operations.filter(isAnsweredOperation);
+  return operations.filter(isServed);
 }
 
 /**

@@ -12,7 +12,7 @@ import type {
 } from '../../engine/index.ts';
 import { LESSON_READINGS, isNamed, readingOf } from '../../engine/index.ts';
 import { builtInLesson } from '../../store/lesson/talks.ts';
-import type { Language } from '../../store/state/state.ts';
+import type { Language } from '../../engine/internal.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { count, duration, list } from '../../i18n/format.ts';
 import type { LearnMessages } from '../../i18n/learn/all-en.ts';

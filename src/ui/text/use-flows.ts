@@ -1,9 +1,8 @@
 /** What the page needs where flows run or writes add up. It loads on demand, with its sentences. */
 import { useMemo } from 'react';
-import type { Trail } from '../../engine/internal.ts';
+import type { Trail, Language } from '../../engine/internal.ts';
 import { focusOf } from '../../store/run/focus.ts';
 import type { RunSummary, State } from '../../store/state/state.ts';
-import type { Language } from '../../i18n/language.ts';
 import { loadFlowWords } from '../../i18n/catalogues.ts';
 import { useApp, useScreen, useShell } from '../base/context.ts';
 import { useLazy } from '../base/lazy.ts';

@@ -1,11 +1,10 @@
 /** What the map shows of the data beyond the value of one key: other services' signs, and what led to the value. */
+import { SECOND } from '../../engine/internal.ts';
 import type { ServiceSign, Holdings } from '../shared/slice-types.ts';
 import type { Key, OperationRecord, Scenario, Simulation } from '../../engine/index.ts';
 import type { FlowsSeen } from '../../engine/internal.ts';
 import { isFlow, valueKindOfKey } from '../shared/focus.ts';
 import type { Focus } from '../shared/focus.ts';
-
-const SECOND = 1_000_000;
 
 /** The key of the first phone that it has, else its first. */
 function shownKeyOf({ services, clients }: Scenario, service: string): Key | undefined {

@@ -1,4 +1,5 @@
 /** Derives the run summary, which feeds the panels, phones and chips, from a simulation. */
+import { SECOND } from '../../engine/internal.ts';
 import type {
   ClientId,
   ClientSettings,
@@ -76,8 +77,6 @@ function signsOf(simulation: Simulation, { key }: Focus): RunSummary['signs'] {
   });
   return signs.some((shown) => shown !== null) ? signs : null;
 }
-
-const SECOND = 1_000_000;
 
 /** Returns what a read at each replica would show. Ages are rounded to seconds, so that heartbeats cause no update. */
 function looksOf(

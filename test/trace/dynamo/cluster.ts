@@ -2,6 +2,7 @@
  * A Dynamo test cluster without kernel, latency or randomness. Tests deliver, drop and time out messages
  * explicitly or through `run`. Every event is appended to `log`.
  */
+import { SECOND } from '../../engine/runs.ts';
 import { operationId } from '../../../src/engine/model.ts';
 import type {
   Change,
@@ -59,7 +60,7 @@ export interface Cluster {
 }
 
 export const MS = 1000;
-export const SECOND = 1000 * MS;
+export { SECOND } from '../../engine/runs.ts';
 
 /** Starts fresh replicas with the clock at 1 s, and delivers their first heartbeats. */
 export function cluster(

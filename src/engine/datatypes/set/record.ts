@@ -1,4 +1,5 @@
 /** The set data type: a shared list in which each item appears once, whoever added it. */
+import { SECOND } from '../../model.ts';
 import type { Content, Json } from '../../model.ts';
 import { actionFieldsOf, sizeLimit } from '../record.ts';
 import type { ChangeContext, Kind, ChangeTag } from '../record.ts';
@@ -34,7 +35,6 @@ const changedBy =
   };
 
 /** Injected bug: tags come from the clock, so two adds within one second share a tag. */
-const SECOND = 1_000_000;
 const byClock = (_: OrSet, { replica, now = 0 }: ChangeContext): ChangeTag => [
   replica,
   Math.floor(now / SECOND),

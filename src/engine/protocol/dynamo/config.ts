@@ -2,12 +2,11 @@
  * Dynamo's defaults. Timeouts, hint window, read repair and fanout match Cassandra; upstream-defaults.ts lists the
  * differences.
  */
+import { SECOND } from '../../model.ts';
 import type { KindOf } from '../../datatypes/record.ts';
 import { allWallets } from '../../datatypes/wallet/record.ts';
 import type { ReplicaId } from '../../model.ts';
 import type { DynamoConfig } from './types.ts';
-
-const SECOND = 1_000_000;
 
 const DEFAULTS = {
   read: 'QUORUM',

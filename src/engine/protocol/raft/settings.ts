@@ -1,4 +1,5 @@
 /** Raft's settings and their defaults. */
+import { SECOND } from '../../model.ts';
 import type { Micros, ReplicaId } from '../../model.ts';
 import type { BreakerSettings } from './breakers.ts';
 import type { LedgerBug, RaftBug } from './bugs.ts';
@@ -81,7 +82,6 @@ const SNAPSHOT_AFTER = 100_000;
 
 /** Default drift bound in µs per second: 1%, a hundred times that of a quartz clock. */
 export const DRIFT_BOUND = 10_000;
-const SECOND = 1_000_000;
 
 /**
  * The lease duration: the minimum election timeout, shortened for the worst case of a slow leader clock and fast

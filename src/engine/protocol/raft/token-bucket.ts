@@ -2,9 +2,8 @@
  * A token bucket that holds one second's worth of tokens, stored as the time at which it is full again (the
  * generic cell rate algorithm, ITU-T I.371).
  */
+import { SECOND } from '../../model.ts';
 import type { Micros } from '../../model.ts';
-
-const SECOND: Micros = 1_000_000;
 
 /** Takes one token. Returns the new time at which the bucket is full, or null if it is empty. */
 export function takeToken(fullAt: Micros, perSecond: number, now: Micros): Micros | null {

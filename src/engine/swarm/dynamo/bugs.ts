@@ -1,4 +1,5 @@
 /** Builds the swarm definition of an injected Dynamo bug (see bug.ts). */
+import { SECOND } from '../../model.ts';
 import type { KindName } from '../../datatypes/index.ts';
 import type { DynamoBug } from '../../protocol/dynamo/types.ts';
 import { CALM, SLOW_DISK } from '../bug.ts';
@@ -17,8 +18,6 @@ const dynamo = (name: DynamoBug, promise: string, aim: BugProfileOverrides = {})
     dynamo: { ...aim.dynamo, bug: name },
   },
 });
-
-const SECOND = 1_000_000;
 
 /** Preconditions for fresh quorum reads: overlapping quorums, equal clocks and no retries. */
 const QUORUMS = {

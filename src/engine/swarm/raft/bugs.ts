@@ -1,11 +1,10 @@
 /** Injected Raft bugs and the swarm profiles that expose them (see bug.ts). */
+import { SECOND } from '../../model.ts';
 import type { RaftBug } from '../../protocol/raft/bugs.ts';
 import type { RaftScenarioSettings } from '../../protocol/raft/settings-schema.ts';
 import { CALM, SLOW_DISK } from '../bug.ts';
 import type { BugProfileOverrides, Bug } from '../bug.ts';
 import { DEFAULT_PROFILE } from '../profile.ts';
-
-const SECOND = 1_000_000;
 
 const raft = (name: RaftBug, promise: string, aim: BugProfileOverrides = {}): Bug => ({
   name,

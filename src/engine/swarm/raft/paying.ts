@@ -1,4 +1,5 @@
 /** Converts a random run from wallets to payments through a service between two banks. */
+import { SECOND } from '../../model.ts';
 import type { Micros } from '../../model.ts';
 import type { ClientSettings, Scenario, ServiceSettings } from '../../scenario/types.ts';
 import type { Dice } from '../dice.ts';
@@ -6,7 +7,6 @@ import type { Dice } from '../dice.ts';
 const BALANCE = 10_000;
 const BANKS = ['bank-red', 'bank-blue'] as const;
 const FLOWS = ['payments', 'saga', 'two-phase'] as const;
-const SECOND = 1_000_000;
 /** Enough status polls to last until the end of the run. */
 const CHECKS = { first: 8 * SECOND, pause: 5 * SECOND, growth: 1, most: 100 };
 /** Covers the longest backoff before a silent bank is retried, plus the work that follows. */

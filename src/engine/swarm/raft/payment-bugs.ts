@@ -1,10 +1,9 @@
 /** Injected bugs in payments that span several services (see bug.ts). */
+import { SECOND } from '../../model.ts';
 import type { LedgerBug } from '../../protocol/raft/bugs.ts';
 import { CALM } from '../bug.ts';
 import type { BugProfileOverrides, Bug } from '../bug.ts';
 import { DEFAULT_PROFILE } from '../profile.ts';
-
-const SECOND = 1_000_000;
 
 /** Clients pay continuously on few hosts, so that many payments are in flight when a fault hits. */
 export const PAYMENT_PROFILE = {

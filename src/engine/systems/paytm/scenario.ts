@@ -6,6 +6,7 @@
  *
  * Cables are modelled so that no detour beats a direct one.
  */
+import { SECOND } from '../../model.ts';
 import { cable, ms } from '../../scenario/common.ts';
 import type {
   ClientSettings,
@@ -15,8 +16,6 @@ import type {
   ServiceSettings,
   Site,
 } from '../../scenario/types.ts';
-
-const SECOND = ms(1000);
 
 /** In a ring: neighbours share wallets. */
 const SITES: readonly Site[] = [

@@ -1,10 +1,8 @@
 /** The banks and the switch of `upi`, with a crowd of customers, a rush and a partition. */
-import { ms } from '../../scenario/common.ts';
+import { SECOND } from '../../model.ts';
 import type { Scenario, Workload } from '../../scenario/types.ts';
 import { BANKS, BANK_LINE, CHECKS, addressOf, network } from '../upi/scenario.ts';
 import type { BankCity } from '../upi/scenario.ts';
-
-const SECOND = ms(1000);
 
 /** Customers of each bank on a festival's evening. */
 const CROWD = 80;

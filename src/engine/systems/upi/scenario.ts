@@ -3,6 +3,7 @@
  * keep accounts, each at one place; a switch at three sites remembers how far each payment came. Cables between
  * the five cities are modelled so that no detour beats a direct one.
  */
+import { SECOND } from '../../model.ts';
 import { cable, ms } from '../../scenario/common.ts';
 import type {
   Checks,
@@ -13,8 +14,6 @@ import type {
   Site,
   Workload,
 } from '../../scenario/types.ts';
-
-const SECOND = ms(1000);
 
 const CITIES: readonly Site[] = [
   { id: 'mumbai', lon: 72.8777, lat: 19.076 },

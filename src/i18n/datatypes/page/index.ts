@@ -1,6 +1,6 @@
 /** The page's catalogue about what is no money. */
 import type { Messages } from '../../en.ts';
-import type { Language } from '../../language.ts';
+import type { Language } from '../../../engine/internal.ts';
 import type { ValueKind } from '../record.ts';
 import { withOverrides } from './partly.ts';
 import { termsOf } from './terms.ts';

@@ -1,7 +1,7 @@
 /** The dashboard's slot. The dashboard, d3 and its messages are lazy-loaded once the opening has ended. */
 import { useCallback } from 'react';
 import { loadDashboard } from '../../../i18n/catalogues.ts';
-import type { Language } from '../../../i18n/language.ts';
+import type { Language } from '../../../engine/internal.ts';
 import { useApp, useShell } from '../../base/context.ts';
 import { useLazy } from '../../base/lazy.ts';
 import '../../base/replay.css';

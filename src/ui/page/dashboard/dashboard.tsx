@@ -10,7 +10,7 @@ import type { DashboardMessages } from '../../../i18n/dashboard/en.ts';
 import { useActions, useApp, useMessages } from '../../base/context.ts';
 import { OtherModeSwitch } from '../../base/other-mode-switch.tsx';
 import { Replaying } from '../../base/replaying.tsx';
-import { SECOND } from '../../text/chart-series.ts';
+import { SECOND } from '../../../engine/internal.ts';
 import { AvailabilityRow } from './availability-row.tsx';
 import { ConsistencyRow } from './consistency-row.tsx';
 import { DashboardFinding } from './finding.tsx';

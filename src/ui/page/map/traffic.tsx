@@ -2,7 +2,7 @@
 import { useMemo, useState } from 'react';
 import type { OperationRecord, Scenario } from '../../../engine/index.ts';
 import { isAbout, focusOf, focusOptions } from '../../../store/run/focus.ts';
-import { isAnsweredOperation } from '../../../store/run/recounts.ts';
+import { isServed } from '../../../engine/internal.ts';
 import { RunningCount } from '../../../store/run/running-count.ts';
 import type { State } from '../../../store/state/state.ts';
 import { crowdSpots } from '../../../render/crowd.ts';
@@ -35,7 +35,7 @@ const lastEnded = new RunningCount<LastEnded>();
 
 function outcomeOf(last: OperationRecord | undefined): ClientOutcome {
   if (!last) return 'none';
-  if (isAnsweredOperation(last)) return 'answered';
+  if (isServed(last)) return 'answered';
   return last.outcome === 'failed' ? 'refused' : 'unknown';
 }
 

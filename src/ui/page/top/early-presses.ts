@@ -3,7 +3,8 @@
  * a checkbox, so the browser records and shows the choice without inline script, which permits a strict content
  * security policy. This module reads those inputs and listens to them until the app replaces the page.
  */
-import type { Actions, Language } from '../../../store/state/state.ts';
+import type { Language } from '../../../engine/internal.ts';
+import type { Actions } from '../../../store/state/state.ts';
 import { LANGUAGE_CHOICES } from '../../../i18n/load.ts';
 
 /** Applies the choices already made on the prerendered page in `place`, and any made before it is replaced. */

@@ -2,9 +2,9 @@
  * Splits time into chart columns of one or more whole seconds, few enough to read. All charts of a run share the
  * columns, so they line up vertically.
  */
+import { SECOND } from '../../../engine/internal.ts';
 import type { Micros, OperationRecord } from '../../../engine/index.ts';
 
-const SECOND: Micros = 1_000_000;
 const COLUMNS_MAX = 60;
 /** Minimum columns drawn, so that a new run is not one wide column. */
 const COLUMNS_MIN = 8;

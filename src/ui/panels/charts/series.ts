@@ -1,6 +1,6 @@
 /** Computes the charts' per-column series from the operations and the engine's samples. */
 import type { Measures, OperationRecord } from '../../../engine/index.ts';
-import { isAnsweredOperation } from '../../../store/run/recounts.ts';
+import { isServed } from '../../../engine/internal.ts';
 import { closedByColumn, columnAt, quantileOf } from './buckets.ts';
 import type { Columns } from './buckets.ts';
 
@@ -28,7 +28,7 @@ export function stripsOf(columns: Columns, rows: readonly Row[]): readonly Strip
       id,
       name,
       closed: closed.map((each) => each.length),
-      answered: closed.map((each) => each.filter(isAnsweredOperation).length),
+      answered: closed.map((each) => each.filter(isServed).length),
     };
   });
 }

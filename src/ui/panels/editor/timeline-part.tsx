@@ -1,4 +1,5 @@
 /** The editor's timeline section: the scripted interventions, each with its time and target. */
+import { SECOND } from '../../../engine/internal.ts';
 import type { Intervention, SetWhat } from '../../../engine/index.ts';
 import { withValue } from '../../../store/editor/edits.ts';
 import { parseSetPath, setPath, MODES } from '../../../engine/index.ts';
@@ -22,8 +23,6 @@ import { useAppend } from './topology-sections.tsx';
 import { ClientInterventionFields, requestKindOf } from './timeline-client.tsx';
 
 type Of<K extends Intervention['kind']> = Extract<Intervention, { kind: K }>;
-
-const SECOND = 1_000_000;
 
 export function Timeline() {
   const words = useMessages();

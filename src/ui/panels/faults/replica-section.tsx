@@ -1,5 +1,6 @@
 /** The faults panel's replica section: crash and pause, clock skew and disk latency. */
 import { useState } from 'react';
+import { SECOND } from '../../../engine/internal.ts';
 import { LIMITS } from '../../../engine/index.ts';
 import { setIntervention } from '../../../store/run/fault-settings.ts';
 import { amount } from '../../../i18n/faults/amounts.ts';
@@ -9,7 +10,6 @@ import { Presets } from './presets.tsx';
 import type { FaultPanelContext } from './use-fault-panel-context.ts';
 
 const MILLI = 1000;
-const SECOND = 1_000_000;
 /** Clock offsets: none, typical drift without NTP, one bad NTP reply (both signs), and a wrong minute. */
 const OFFSETS = [0, 250 * MILLI, 2 * SECOND, -2 * SECOND, 60 * SECOND] as const;
 /** Extra fsync latency: none, and a slow, a stalling and a failing disk. */

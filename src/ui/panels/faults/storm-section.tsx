@@ -1,5 +1,6 @@
 /** The faults panel's storm section: choose a duration, then aim the storm on the map. */
 import { useState } from 'react';
+import { SECOND } from '../../../engine/internal.ts';
 import { amount } from '../../../i18n/faults/amounts.ts';
 import { fibreName } from '../../../i18n/names.ts';
 import { useActions, useShell } from '../../base/context.ts';
@@ -7,7 +8,6 @@ import { RadioTiles } from './radio-tiles.tsx';
 import { capital } from '../../text/fault-text-context.ts';
 import type { FaultPanelContext } from './use-fault-panel-context.ts';
 
-const SECOND = 1_000_000;
 const LASTS = [5 * SECOND, 15 * SECOND, 60 * SECOND] as const;
 
 export function StormFaultsSection({ breaking }: { readonly breaking: FaultPanelContext }) {

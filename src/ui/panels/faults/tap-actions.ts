@@ -1,4 +1,5 @@
 /** The fault actions offered on tapping a value label or cable, each with one realistic preset amount. */
+import { SECOND } from '../../../engine/internal.ts';
 import { setIntervention } from '../../../store/run/fault-settings.ts';
 import type { RunSummary, UntimedIntervention } from '../../../store/state/state.ts';
 import { fibreName } from '../../../i18n/names.ts';
@@ -12,7 +13,6 @@ import { allFrom, allTo } from '../../text/host-pairs.ts';
 import type { DirectedHostPair } from '../../text/host-pairs.ts';
 
 const MILLI = 1000;
-const SECOND = 1_000_000;
 const AHEAD = 2 * SECOND;
 const SLOW_DISK = 200 * MILLI;
 const LOSS = 0.2;

@@ -2,7 +2,7 @@
 import type { Scenario } from '../../../engine/index.ts';
 import type { FlowsSeen, Trail } from '../../../engine/internal.ts';
 import { enabledBugs } from '../../../store/run/fault-status.ts';
-import { isAnsweredOperation } from '../../../store/run/recounts.ts';
+import { isServed } from '../../../engine/internal.ts';
 import { count, moment } from '../../../i18n/format.ts';
 import { placeName } from '../../../i18n/names.ts';
 import { useApp } from '../../base/context.ts';
@@ -74,7 +74,7 @@ function Counts({ speech, flows }: { readonly speech: FlowWords; readonly flows:
   } = speech;
   const operations = useApp(({ slice }) => slice.operations);
   const ended = operations.filter(({ op, outcome }) => op.f === 'update' && outcome !== null);
-  const answered = ended.filter(isAnsweredOperation).length;
+  const answered = ended.filter(isServed).length;
   const counts = [
     [panel.turnedAway, ended.filter(({ why }) => why === 'breaker-open').length],
     [panel.werePending, ended.filter(({ outcome }) => outcome === 'unknown').length],
