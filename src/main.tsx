@@ -87,8 +87,8 @@ for (const touch of ['pointerdown', 'keydown']) {
   addEventListener(touch, () => void fetchTheRest(), { once: true });
 }
 /** For users who only watch: preload once the opening prompts for an action or a run has loaded. */
-const stopWatching = app.store.subscribe(({ beat, asked, slice, embedded }) => {
-  const isPlaying = beat !== null && (asked === null || asked === 'next');
+const stopWatching = app.store.subscribe(({ openingStep, asked, slice, embedded }) => {
+  const isPlaying = openingStep !== null && (asked === null || asked === 'next');
   // Do not preload when embedded in another site, where the visitor may never use the app.
   if (embedded || slice.traceHash === '' || isPlaying) return;
   stopWatching();

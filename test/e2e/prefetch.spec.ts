@@ -18,7 +18,10 @@ test('switching to a prefetched mode and back reuses each mode’s worker @prove
     window.Worker = class extends Worker {
       override postMessage(message: ToWorker, transfer?: object): void {
         if (message.type === 'load') {
-          hosted.set(this, (hosted.get(this) ?? new Set<string>()).add(message.tape.run.mode!));
+          hosted.set(
+            this,
+            (hosted.get(this) ?? new Set<string>()).add(message.checkpoint.run.mode!),
+          );
           const modes = [...hosted.values()].map((all) => [...all].join('+'));
           document.documentElement.dataset['hosted'] = modes.join(' ');
         }

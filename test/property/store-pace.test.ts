@@ -8,10 +8,10 @@ import type { Outlook } from '../../src/worker/shared/messages.ts';
 
 const QUIET: Outlook = {
   until: 10_000_000,
-  handOpen: false,
-  handMoves: false,
+  userOperationOpen: false,
+  userMessageInFlight: false,
   nextMoment: null,
-  nextHand: null,
+  nextUserMoment: null,
 };
 
 /** Plays `screenMs` in 16 ms frames. `at` gives the inputs for each playhead position. */
@@ -42,7 +42,7 @@ test('Mumbai’s slow-motion factor is 1/25, so a median hop takes half a second
 
 test('while a user’s operation is in flight, playback runs at 1/25 from the first frame', () => {
   const { playhead, pace } = play(STANDING, 1000, () => ({
-    outlook: { ...QUIET, handOpen: true, handMoves: true },
+    outlook: { ...QUIET, userOperationOpen: true, userMessageInFlight: true },
   }));
   expect(playhead).toBeGreaterThan(38_000);
   expect(playhead).toBeLessThan(42_000);
@@ -50,7 +50,7 @@ test('while a user’s operation is in flight, playback runs at 1/25 from the fi
 });
 
 test('with a crowd, a long wait between services plays in real time', () => {
-  const waiting = { outlook: { ...QUIET, handOpen: true }, busy: true };
+  const waiting = { outlook: { ...QUIET, userOperationOpen: true }, busy: true };
   expect(play(STANDING, 1000, () => waiting).pace.factor).toBe(1 / 25);
   expect(play(STANDING, 1000, () => ({ ...waiting, patient: true })).pace.factor).toBe(1);
 });
@@ -75,10 +75,10 @@ test('the next known event is reached within 2.5 s of screen time', () => {
       fc.integer({ min: 1000, max: 5_000_000 }),
       fc.boolean(),
       fc.option(fc.constant(0), { nil: null }),
-      (moment, handOpen, changedAt) => {
+      (moment, userOperationOpen, changedAt) => {
         const { playhead } = play(STANDING, 2500 + 300 + 160, (now) => ({
           changedAt,
-          outlook: { ...QUIET, handOpen, nextMoment: now < moment ? moment : null },
+          outlook: { ...QUIET, userOperationOpen, nextMoment: now < moment ? moment : null },
         }));
         expect(playhead).toBeGreaterThanOrEqual(moment);
       },
@@ -89,7 +89,7 @@ test('the next known event is reached within 2.5 s of screen time', () => {
 test('playback slows down before the next hop of a user’s operation', () => {
   const moment = 1_200_000;
   const { pace, playhead } = play(STANDING, 1600, (now) => ({
-    outlook: { ...QUIET, nextMoment: moment, nextHand: now < moment ? moment : null },
+    outlook: { ...QUIET, nextMoment: moment, nextUserMoment: now < moment ? moment : null },
   }));
   expect(playhead).toBeLessThan(moment + 20_000);
   expect(pace.factor).toBeLessThan(1 / 4);
@@ -103,7 +103,7 @@ test('a manually chosen speed is never adjusted', () => {
   };
   const { pace } = play(chosen, 500, () => ({
     changedAt: 0,
-    outlook: { ...QUIET, handOpen: true },
+    outlook: { ...QUIET, userOperationOpen: true },
   }));
   expect(pace).toEqual(chosen);
 });
@@ -127,6 +127,6 @@ test('idle gaps are fast-forwarded only when no crowd is active', () => {
 });
 
 test('a long client wait with no upcoming event plays at double speed, not in slow motion', () => {
-  const outlook = { ...QUIET, handOpen: true };
+  const outlook = { ...QUIET, userOperationOpen: true };
   expect(play(STANDING, 1000, () => ({ outlook, patient: true })).pace.factor).toBe(2);
 });

@@ -61,7 +61,7 @@ function pageOf(scenario: Scenario, fibres: readonly string[], crashed: readonly
   const { mode } = scenario.services['main']!;
   const slice = takeSlice(simulation, run);
   const first = initialState(NOTHING_SAVED, false);
-  const state: State = { ...first, beat: null, scenario, run, mode, slice, playhead: 1000 };
+  const state: State = { ...first, openingStep: null, scenario, run, mode, slice, playhead: 1000 };
   return { state, says: captionText(en, state).main };
 }
 
@@ -105,7 +105,7 @@ test.each([en, hiLatn, hi])(
   'during the opening, a side label reserves enough width for its longest statement',
   (words) => {
     const { state } = pageOf(mumbai, mumbai.cuts[0]!.fibres);
-    for (const { room } of mapModel(words, { ...state, beat: 'parted' }, [], false).chips) {
+    for (const { room } of mapModel(words, { ...state, openingStep: 'parted' }, [], false).chips) {
       for (const says of Object.values(words.map.statements)) {
         expect(textWidth(says, 10)).toBeLessThanOrEqual(textWidth(room.full, 10));
       }

@@ -61,7 +61,7 @@ test('comparing during a partition shows which mode is available, linearizable a
   system(3).getByText('N 5, R 3, W 3');
   const { app } = house.theatre;
   // Simulates each system independently, as the CLI would.
-  const alone = [app, ...app.lanes()].map(({ store }) => {
+  const alone = [app, ...app.comparedApps()].map(({ store }) => {
     const simulation = createSimulation(store.getState().run);
     simulation.runUntil(house.state().playhead);
     return simulation.measures();
@@ -139,7 +139,7 @@ test('three compared systems under traffic re-render at most five times a second
 
 test('each compared system has its own mode and dialogs, and closing the comparison keeps the run', async () => {
   const house = await compared();
-  const [first, second] = house.theatre.app.lanes();
+  const [first, second] = house.theatre.app.comparedApps();
   const { buttons, verdict } = house.words;
   fireEvent.change(system(2).getByRole('combobox', { name: says.rule({ n: 2 }) }), {
     target: { value: 'tunable' },
@@ -167,7 +167,7 @@ test('each compared system has its own mode and dialogs, and closing the compari
   const { run, playhead } = house.state();
   fireEvent.click(system(2).getByRole('button', { name: /^Remove system 2: Tunable/ }));
   house.settle();
-  expect(house.state().lanes).toHaveLength(1);
+  expect(house.state().comparedRuns).toHaveLength(1);
   fireEvent.click(screen.getByRole('button', { name: says.close }));
   expect(screen.queryByRole('region', { name: says.title })).toBeNull();
   expect(house.state().run).toBe(run);
@@ -190,7 +190,7 @@ test('custom R and W apply only to the Tunable system, not to the compared AP sy
   const house = await tunedComparison();
   system(1).getByRole('button', { name: /^Settings, system 1: N.5, R.2, W.1/ });
   expect(system(3).getByRole('combobox')).toHaveValue('ap');
-  const [, swift] = house.theatre.app.lanes();
+  const [, swift] = house.theatre.app.comparedApps();
   expect(levelsInForce(swift!.store.getState().scenario, 'ap')).toMatchObject({
     writes: { need: 1 },
     reads: { need: 1 },
@@ -242,7 +242,7 @@ test('“Repair all” heals a fault that exists only in a compared system', asy
   expect(repair).toBeEnabled();
   fireEvent.click(repair);
   house.settle();
-  expect(house.theatre.app.lanes()[0]?.store.getState().slice.cuts).toEqual({});
+  expect(house.theatre.app.comparedApps()[0]?.store.getState().slice.cuts).toEqual({});
   expect(repair).toBeDisabled();
 });
 

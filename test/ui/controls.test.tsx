@@ -183,7 +183,7 @@ it('sets a slider, and compares its steps under their names', async () => {
     expect(scores('Scoreboard: No circuit breaker')).toContain('Pending now 0');
     expect(scores('Scoreboard: With circuit breaker')).toContain('Pending now 0');
   });
-  const { checks, raft } = house.theatre.app.lanes()[0]!.store.getState().scenario.services[
+  const { checks, raft } = house.theatre.app.comparedApps()[0]!.store.getState().scenario.services[
     'switch'
   ]!;
   expect([checks?.pause, raft?.breaker?.after]).toEqual([SECOND / 2, 5]);

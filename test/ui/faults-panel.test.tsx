@@ -212,9 +212,9 @@ describe('the reachability grid', () => {
     const { house, panel } = await opened();
     press('Reachability', panel);
     house.theatre.app.actions.cut(['mahim-causeway', 'dadar-sion-rail', 'harbour']);
-    house.theatre.app.actions.hand({ kind: 'pause', host: 'vashi' });
+    house.theatre.app.actions.intervene({ kind: 'pause', host: 'vashi' });
     house.settle();
-    house.theatre.app.actions.hand({ kind: 'pause', host: 'vashi' });
+    house.theatre.app.actions.intervene({ kind: 'pause', host: 'vashi' });
     faults(house);
     expect(within(panel).getByRole('button', { name: 'Worli to BKC: no route' })).toBeVisible();
     expect(
@@ -234,10 +234,10 @@ it('during a storm, the link table marks the link and adds the storm’s packet 
   };
   const loss = (): string | null | undefined => cells()[2];
   expect(loss()).toBe(share(0));
-  const { hand } = house.theatre.app.actions;
-  hand({ kind: 'set', path: 'fibres.coast-road.loss', value: 0.2 });
+  const { intervene } = house.theatre.app.actions;
+  intervene({ kind: 'set', path: 'fibres.coast-road.loss', value: 0.2 });
   house.until(({ run }) => run.interventions.length === 1);
-  hand({ kind: 'storm', fibres: ['coast-road'], duration: 60_000_000 });
+  intervene({ kind: 'storm', fibres: ['coast-road'], duration: 60_000_000 });
   house.until(({ run }) => run.interventions.length === 2);
   expect(faults(house).fibres['coast-road']?.loss).toBe(0.2);
   expect(cells()[0]).toContain('in a storm');
@@ -267,7 +267,7 @@ it('a share link encodes every kind of fault and replays to the same trace hash'
   ] as const;
   for (const hand of interventions) {
     const made = house.state().run.interventions.length;
-    actions.hand(structuredClone(hand) as Parameters<typeof actions.hand>[0]);
+    actions.intervene(structuredClone(hand) as Parameters<typeof actions.intervene>[0]);
     house.until(({ run }) => run.interventions.length > made);
   }
   actions.play(false);

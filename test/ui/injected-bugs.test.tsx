@@ -98,12 +98,12 @@ it('the banner reports and removes a bug in a compared system', async () => {
   const bug = { path: 'services.main.dynamo.bug', value: 'lww-keeps-older' };
   const broken: Run = { ...run, mode: 'ap', settings: [bug] };
   act(() => actions.compare([{ run: broken, parked: [] }]));
-  house.until(({ lanes }) => lanes.length === 1);
+  house.until(({ comparedRuns }) => comparedRuns.length === 1);
   house.settle();
   const banner = await screen.findByRole('complementary', { name: says.frame }, SOON);
   expect(banner).toHaveTextContent(OLDER_WINS);
   fireEvent.click(within(banner).getByRole('button', { name: says.putRight }));
-  house.until(({ lanes }) => lanes[0]?.settings.length === 0);
+  house.until(({ comparedRuns }) => comparedRuns[0]?.settings.length === 0);
   house.settle();
   expect(findBanner()).toBeNull();
   expect(store.getState().run.settings).toEqual([]);
@@ -130,7 +130,9 @@ it('starting the opening clears injected bugs', async () => {
   house.settle();
   for (const begin of ['startOpening', 'learnOpening'] as const) {
     act(() => house.theatre.app.actions[begin]());
-    house.until(({ beat, scenario }) => beat !== null && !scenario.services['main']?.raft?.bug);
+    house.until(
+      ({ openingStep, scenario }) => openingStep !== null && !scenario.services['main']?.raft?.bug,
+    );
     expect(settings(house)).toEqual([]);
     expect(findBanner()).toBeNull();
   }

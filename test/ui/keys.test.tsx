@@ -46,11 +46,11 @@ describe('after a button is clicked with a pointer', () => {
     house.until(({ asked }) => asked === 'cut');
     house.settle();
     await user.keyboard('{Enter}');
-    house.until(({ beat }) => beat === 'parted');
+    house.until(({ openingStep }) => openingStep === 'parted');
     await user.click(button('English'));
     house.until(({ asked }) => asked === 'pay');
     await user.keyboard('{Enter}');
-    house.until(({ beat }) => beat === 'refused');
+    house.until(({ openingStep }) => openingStep === 'refused');
   });
 
   it('an auto-repeated Enter does not advance the opening', async () => {

@@ -48,7 +48,7 @@ function appAt(mode: Mode, more: Partial<Run>, until = 5e6, shown: Partial<State
   const slice = takeSlice(simulation, run);
   const state: State = {
     ...initial,
-    beat: null,
+    openingStep: null,
     run,
     scenario: simulation.scenario,
     slice,
@@ -120,7 +120,7 @@ describe('a replica that must refuse requests', () => {
     ]);
   });
 
-  test.each([{ beat: 'ask' }, { beat: 'refused', facts: null }, { betting: true }])(
+  test.each([{ openingStep: 'ask' }, { openingStep: 'refused', facts: null }, { betting: true }])(
     'is not marked while the user’s prediction is still open: %j',
     (bet) => {
       const at = appAt('cp', { interventions: [CUT] });

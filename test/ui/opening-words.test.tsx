@@ -2,7 +2,7 @@
 import { act, fireEvent, screen, within } from '@testing-library/react';
 import { describe, expect, it, vi } from 'vitest';
 import type { Language } from '../../src/engine/internal.ts';
-import type { Beat, State } from '../../src/store/state/state.ts';
+import type { OpeningStepId, State } from '../../src/store/state/state.ts';
 import { captionText } from '../../src/ui/text/caption-text.ts';
 import { renderApp } from './render-app.tsx';
 import type { RenderedApp } from './render-app.tsx';
@@ -17,14 +17,14 @@ const caption = () =>
 const board = () => document.querySelector('.board')?.textContent ?? '';
 
 /** Plays the opening and returns each step's last caption. 'decided' is the caption once Ravi's payment succeeds. */
-function captions(house: RenderedApp): Map<Beat | 'decided', string> {
-  const said = new Map<Beat | 'decided', string>();
+function captions(house: RenderedApp): Map<OpeningStepId | 'decided', string> {
+  const said = new Map<OpeningStepId | 'decided', string>();
   const { actions } = house.theatre.app;
   const note = (state: State): void => {
-    if (!state.beat) return;
+    if (!state.openingStep) return;
     const { main, aside } = captionText(house.words, state);
-    const decided = state.beat === 'refused' && state.facts?.ravi?.outcome === 'ok';
-    said.set(decided ? 'decided' : state.beat, aside === null ? main : `${main} ${aside}`);
+    const decided = state.openingStep === 'refused' && state.facts?.ravi?.outcome === 'ok';
+    said.set(decided ? 'decided' : state.openingStep, aside === null ? main : `${main} ${aside}`);
   };
   for (;;) {
     house.until((state) => {
@@ -32,7 +32,7 @@ function captions(house: RenderedApp): Map<Beat | 'decided', string> {
       return state.asked !== null;
     });
     // At each prompt, the rendered caption must match the computed one.
-    expect(caption()).toContain(said.get(house.state().beat ?? 'end'));
+    expect(caption()).toContain(said.get(house.state().openingStep ?? 'end'));
     if (house.state().asked === 'doors') return said;
     actions.proceed();
     house.until((state) => {
@@ -109,8 +109,8 @@ describe('the opening', () => {
   it('shows the refusal on Asha’s phone and the linearization of the successful operations', async () => {
     const house = await renderApp();
     house.until((state) => {
-      if (state.asked !== null && state.beat !== 'rule') house.theatre.app.actions.proceed();
-      return state.beat === 'rule';
+      if (state.asked !== null && state.openingStep !== 'rule') house.theatre.app.actions.proceed();
+      return state.openingStep === 'rule';
     });
     house.settle();
     const asha = screen.getByRole('region', { name: /Asha’s phone/ });
@@ -126,10 +126,10 @@ describe('the opening', () => {
 
   it('prompts the user at exactly five steps', async () => {
     const house = await renderApp();
-    const labels: Partial<Record<Beat, string>> = {};
+    const labels: Partial<Record<OpeningStepId, string>> = {};
     house.until((state) => {
-      if (state.beat && state.asked !== null && state.asked !== 'doors') {
-        labels[state.beat] ??= 'seen';
+      if (state.openingStep && state.asked !== null && state.asked !== 'doors') {
+        labels[state.openingStep] ??= 'seen';
         house.theatre.app.actions.proceed();
       }
       return state.asked === 'doors';
@@ -141,10 +141,10 @@ describe('the opening', () => {
 describe('predictions in the opening', () => {
   it('are offered during playback and then compared with the run’s outcome', async () => {
     const house = await renderApp({});
-    const goOn = (to: Beat): void => {
-      while (house.state().beat !== to) {
-        house.until(({ asked, beat }) => asked !== null || beat === to);
-        if (house.state().beat !== to) act(() => house.theatre.app.actions.proceed());
+    const goOn = (to: OpeningStepId): void => {
+      while (house.state().openingStep !== to) {
+        house.until(({ asked, openingStep }) => asked !== null || openingStep === to);
+        if (house.state().openingStep !== to) act(() => house.theatre.app.actions.proceed());
       }
     };
     const bet = async (question: string, name: string) => {

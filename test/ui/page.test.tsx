@@ -266,9 +266,9 @@ describe('the page in free play', () => {
     const house = await renderApp({ free: true });
     house.settle();
     const { actions } = house.theatre.app;
-    act(() => actions.hand({ kind: 'pause', host: 'worli' }));
+    act(() => actions.intervene({ kind: 'pause', host: 'worli' }));
     house.until(({ run }) => run.interventions.length === 1);
-    act(() => actions.hand({ kind: 'block', pairs: [['bkc', 'vashi']] }));
+    act(() => actions.intervene({ kind: 'block', pairs: [['bkc', 'vashi']] }));
     house.until(({ run }) => run.interventions.length === 2);
     openAbout(house);
     const about = screen.getByRole('dialog', { name: 'About this run' });
@@ -343,7 +343,7 @@ describe('the opening’s end card', () => {
     await screen.findByRole('dialog', {}, SOON);
     click(door);
     house.settle();
-    expect(house.state().beat).toBeNull();
+    expect(house.state().openingStep).toBeNull();
     await then(house);
   });
 
@@ -353,9 +353,9 @@ describe('the opening’s end card', () => {
     await screen.findByRole('dialog', {}, SOON);
     click('Show it to a room');
     const leave = await screen.findByRole('button', { name: 'Leave room view' }, SOON);
-    expect(house.state()).toMatchObject({ beat: 'hello', led: true, sound: true });
+    expect(house.state()).toMatchObject({ openingStep: 'hello', led: true, sound: true });
     fireEvent.click(leave);
-    expect(house.state()).toMatchObject({ beat: 'hello', led: false, sound: false });
+    expect(house.state()).toMatchObject({ openingStep: 'hello', led: false, sound: false });
   });
 
   it('Learn replays the introduction, advancing one step per press of Enter', async () => {
@@ -367,10 +367,10 @@ describe('the opening’s end card', () => {
     house.until(({ asked }) => asked === 'next');
     expect(house.state().reducedMotion).toBe(true);
     expect(screen.getByRole('button', { name: 'Next' })).toBeVisible();
-    const { playhead, beat } = house.state();
+    const { playhead, openingStep } = house.state();
     // Time does not advance without a key press.
     house.settle();
-    expect(house.state()).toMatchObject({ playhead, beat });
+    expect(house.state()).toMatchObject({ playhead, openingStep });
     // Two rounds of lazy loading: the step narration code, then its messages.
     for (let i = 0; i < 2; i++) await act(() => vi.dynamicImportSettled());
     const headlines = new Set<string>();
@@ -396,7 +396,7 @@ it('the end card hides Pause and Undo and ignores the undo shortcut', async () =
   for (const name of ['Pause', 'Undo']) expect(screen.queryByRole('button', { name })).toBeNull();
   press('u');
   house.settle();
-  expect(house.state().beat).toBe('end');
+  expect(house.state().openingStep).toBe('end');
 });
 
 it('a cut that misses the opening’s target offers “Cut it for me”', async () => {
@@ -405,7 +405,7 @@ it('a cut that misses the opening’s target offers “Cut it for me”', async 
   act(() => house.theatre.app.actions.cut(['harbour']));
   const toast = screen.getByText(/leaves South Mumbai joined/).parentElement!;
   fireEvent.click(within(toast).getByRole('button', { name: 'Cut it for me' }));
-  house.until(({ beat }) => beat === 'parted');
+  house.until(({ openingStep }) => openingStep === 'parted');
   expect(house.state().notice).toBeNull();
 });
 
@@ -422,6 +422,6 @@ describe('the first screen', () => {
     const [skip] = screen.getAllByRole('button', { name: 'स्किप' });
     if (skip) fireEvent.click(skip);
     house.settle();
-    expect(house.state().beat).toBeNull();
+    expect(house.state().openingStep).toBeNull();
   });
 });

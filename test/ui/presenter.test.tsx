@@ -25,13 +25,13 @@ const caption = (): string => document.querySelector('p.caption')?.textContent ?
 /** Presses PageDown until the end card. Returns the captions without consecutive repeats. */
 function walk(house: RenderedApp): readonly string[] {
   const said: string[] = [];
-  for (let presses = 0; house.state().beat !== 'end'; presses++) {
+  for (let presses = 0; house.state().openingStep !== 'end'; presses++) {
     expect(presses, said.join('\n')).toBeLessThan(150);
     const before = house.state();
     press('PageDown');
     house.settle();
     // Lets a payment in flight finish instead of skipping it.
-    if (before.beat === null && house.state().playing)
+    if (before.openingStep === null && house.state().playing)
       house.until(({ slice }) => slice.phones.every(({ last }) => last?.outcome !== null));
     house.settle();
     if (said.at(-1) !== caption()) said.push(caption());
@@ -87,12 +87,12 @@ describe('presenter view driven by a remote', () => {
   it('starts the opening from the beginning on a fresh page and from the end card', async () => {
     const house = await renderApp();
     await enter(house);
-    expect(house.state()).toMatchObject({ beat: 'hello', led: true });
+    expect(house.state()).toMatchObject({ openingStep: 'hello', led: true });
     walk(house);
     fireEvent.click(screen.getByRole('button', { name: 'Leave room view' }));
-    expect(house.state()).toMatchObject({ beat: 'end', led: false });
+    expect(house.state()).toMatchObject({ openingStep: 'end', led: false });
     await enter(house);
-    expect(house.state()).toMatchObject({ beat: 'hello', led: true });
+    expect(house.state()).toMatchObject({ openingStep: 'hello', led: true });
   });
 
   it('accepts arrow keys unless a control was focused by keyboard', async () => {
@@ -142,7 +142,7 @@ it('presenter view continues from the end card through a system’s demos to the
   press('PageDown');
   await screen.findByText(/^Next: Station boards\./, {}, SOON);
   // The first extra press only announces the next system; the end card stays.
-  expect(house.state().beat).toBe('end');
+  expect(house.state().openingStep).toBe('end');
   press('PageDown');
   house.until(({ scenario, replaying }) => scenario.name === 'trains' && replaying === null);
   const text = await loadText('trains', 'en');
@@ -223,7 +223,7 @@ it('for a view-only shared run, presenter view goes straight to the opening', as
   expect(caption()).toMatch(/^Next: the whole story/);
   press('PageDown');
   house.settle();
-  expect(house.state()).toMatchObject({ beat: 'hello', lock: 'none' });
+  expect(house.state()).toMatchObject({ openingStep: 'hello', lock: 'none' });
 });
 
 it('presenter view works during a comparison, and starting the opening closes the comparison', async () => {
@@ -232,5 +232,5 @@ it('presenter view works during a comparison, and starting the opening closes th
   house.settle();
   await enter(house);
   walk(house);
-  expect(house.state()).toMatchObject({ beat: 'end', lanes: [] });
+  expect(house.state()).toMatchObject({ openingStep: 'end', comparedRuns: [] });
 });

@@ -32,7 +32,7 @@ function watched(mode: Mode) {
   const at = (time: number): RunSummary => {
     wallMs += 1000;
     const { slice } = host.frame(time, Infinity);
-    return receiver.unpack(structuredClone(sender.pack(slice!, host.tape.run)));
+    return receiver.unpack(structuredClone(sender.pack(slice!, host.checkpoint.run)));
   };
   return { host, at };
 }
@@ -71,10 +71,10 @@ test.each(['cp', 'ap', 'tunable'] as const)(
       }
     };
     look(1050, 1210, 1250, 1600, 2000, 1990, 1500, 2500);
-    host.act(ms(2500), { kind: 'cut', fibres: ISLAND });
+    host.intervene(ms(2500), { kind: 'cut', fibres: ISLAND });
     look(2510, 2800, 3400, 4000, 3995, 3000);
     const { at: _, ...checking } = check(0, 'asha');
-    host.act(ms(3000), checking, { kind: 'heal', fibres: ISLAND });
+    host.intervene(ms(3000), checking, { kind: 'heal', fibres: ISLAND });
     look(3010, 3400, 4200);
     host.undo(ms(4200));
     look(4200, 5000);

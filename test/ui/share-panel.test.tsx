@@ -113,9 +113,9 @@ it('a locked link shows its title and blocks interventions until “Make my own 
     /^Every replica can reach every other\.$/,
   );
   fireEvent.click(within(banner).getByRole('button', { name: 'Compare the modes' }));
-  house.until(({ lanes }) => lanes.length > 0);
+  house.until(({ comparedRuns }) => comparedRuns.length > 0);
   actions.compare([]);
-  house.until(({ lanes }) => lanes.length === 0);
+  house.until(({ comparedRuns }) => comparedRuns.length === 0);
   fireEvent.click(within(banner).getByRole('button', { name: 'Make my own copy' }));
   fireEvent.click(screen.getByRole('button', { name: /^Asha.*pay/i }));
   house.until(({ run }) => run.interventions.length === 1);
@@ -158,7 +158,7 @@ it('includes other branches in the link by default only while one is being compa
   actions.cut(['airoli']);
   house.settle();
   const [left] = house.state().branches;
-  actions.travel({ kind: 'name', branch: left!.id, name: 'Tried' });
+  actions.requestTimeline({ kind: 'name', branch: left!.id, name: 'Tried' });
   house.settle();
   const tick = () => screen.getByRole('checkbox', { name: 'With the other branch' });
 
@@ -167,14 +167,14 @@ it('includes other branches in the link by default only while one is being compa
   expect(currentLink().branches).toEqual([]);
 
   act(() => actions.openPanel('time'));
-  act(() => actions.travel({ kind: 'compare', branch: left!.id }));
+  act(() => actions.requestTimeline({ kind: 'compare', branch: left!.id }));
   fireEvent.click(shareButton());
   expect(tick()).toBeChecked();
   expect(currentLink().branches).toHaveLength(1);
 
   // Closing the panel ends the branch comparison.
   act(() => actions.openPanel(null));
-  expect(house.state().travels?.beside).toBeNull();
+  expect(house.state().timelineResults?.beside).toBeNull();
 });
 
 /** Stubs the browser's clipboard and share APIs until the test ends. */

@@ -38,7 +38,7 @@ test('the folded scale is monotonic and invertible, and its columns count every 
       // Allows 10 µs of rounding error where the scale is most compressed.
       for (const at of acts) expect(Math.abs(scale.time(scale.x(at)) - at)).toBeLessThan(10);
       expect(scale.edges).toHaveLength(COLUMNS + 1);
-      const none = { event: [], decision: [], fault: [], contradiction: [], told: [] };
+      const none = { event: [], decision: [], fault: [], contradiction: [], narrated: [] };
       const inside = happened.filter((at) => at < scale.edges.at(-1)!);
       const { event } = stepCounts({ ...none, event: inside }, scale.edges, Infinity);
       expect(event.reduce((sum, n) => sum + n, 0)).toBe(inside.length);

@@ -91,7 +91,7 @@ test('under AP with W = ALL, the caption says that payments are refused during a
     const simulation = simulated(run, ms(2600));
     const { scenario } = simulation;
     const state = {
-      beat: null,
+      openingStep: null,
       asked: null,
       facts: null,
       rewinding: false,
@@ -123,7 +123,7 @@ test('the opening’s caption distinguishes a refused first payment from an unan
     const slice = takeSlice(simulation, run);
     const facts = updateOpeningFacts(NO_FACTS, 'first-rule', scenario, slice, []);
     const state = {
-      beat: 'agree',
+      openingStep: 'agree',
       asked: null,
       facts,
       slice,
@@ -153,7 +153,7 @@ test('the free-play caption reports crashes, pauses, blocks and storms, and whet
     const run = runOf({ mode, interventions: [...acts] });
     const simulation = simulated(run, until);
     const state = {
-      beat: null,
+      openingStep: null,
       asked: null,
       facts: null,
       rewinding: false,

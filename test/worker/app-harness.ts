@@ -60,7 +60,7 @@ export interface AppHarnessOptions {
   /** Called with every message posted to a worker. */
   readonly onPost?: (message: ToWorker) => void;
   /** Lazy-loads the full engine. If omitted, the full engine is available from the start. */
-  readonly fetchJudged?: () => Promise<typeof createSimulation>;
+  readonly loadFullEngine?: () => Promise<typeof createSimulation>;
 }
 
 const storageIn = (entries: Map<string, string>): Storage => ({
@@ -85,7 +85,7 @@ export function openAppHarness(options: AppHarnessOptions = {}): AppHarness {
   const open: (() => void)[] = [];
   let tick: (elapsedMs: number) => void = () => undefined;
 
-  const openLine: OpenChannel = (hear, died) => {
+  const openChannel: OpenChannel = (hear, died) => {
     opened++;
     silent = false;
     open.push(died);
@@ -104,9 +104,9 @@ export function openAppHarness(options: AppHarnessOptions = {}): AppHarness {
       later: (work) => mail.push(() => (closed || silent ? undefined : work())),
       studies: (then) => then(QueryRunner),
     };
-    const { fetchJudged } = options;
-    const hearServer = fetchJudged
-      ? openMailbox({ ...served, fetchJudged })
+    const { loadFullEngine } = options;
+    const hearServer = loadFullEngine
+      ? openMailbox({ ...served, loadFullEngine })
       : serve({ ...served, createSimulation: options.createSimulation ?? createSimulation });
     return {
       post: (message: ToWorker, transfer) => {
@@ -122,7 +122,7 @@ export function openAppHarness(options: AppHarnessOptions = {}): AppHarness {
   };
 
   const ports: AppPorts = {
-    openLine,
+    openChannel,
     storage: storageIn(saved),
     tab: storageIn(tab),
     everyFrame: (callback) => {

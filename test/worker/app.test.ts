@@ -111,7 +111,7 @@ describe('interventions in free play', () => {
     const harness = freePlay();
     harness.app.actions.heal(ISLAND);
     harness.until((state) => state.notice?.key === 'handNothing');
-    expect(harness.state().notice?.hand).toEqual({ kind: 'heal', fibres: ISLAND });
+    expect(harness.state().notice?.intervention).toEqual({ kind: 'heal', fibres: ISLAND });
     expect(harness.state().run.interventions).toEqual([]);
   });
 
@@ -205,7 +205,7 @@ describe('links and reloads', () => {
     const fragment = sender.app.actions.link({}).fragment;
     const receiver = openAppHarness({ fragment });
     receiver.until((state) => state.slice.time > 0 && state.slice.time === state.playhead);
-    expect(receiver.state()).toMatchObject({ beat: null, playing: false });
+    expect(receiver.state()).toMatchObject({ openingStep: null, playing: false });
     expect(receiver.state().run).toEqual(sender.state().run);
     expect(receiver.state().slice.traceHash).toBe(sender.state().slice.traceHash);
   });
@@ -319,7 +319,7 @@ describe('links and reloads', () => {
     before.app.stop();
     const after = openAppHarness({ saved: before.saved });
     after.until((state) => state.slice.time > 0 && state.slice.time === state.playhead);
-    expect(after.state()).toMatchObject({ language: 'hi', beat: null });
+    expect(after.state()).toMatchObject({ language: 'hi', openingStep: null });
     expect(after.state().run).toEqual(before.state().run);
     expect(after.state().slice.traceHash).toBe(before.state().slice.traceHash);
     expect(before.address.fragment).toBe(before.app.actions.link({}).fragment);

@@ -25,7 +25,7 @@ vi.mock('../../src/store/app/create-app.ts', () => ({
     // Called by autosave when another system is chosen.
     turn: () => address.turn?.(),
     store: {
-      getState: () => ({ ...page, beat: null }),
+      getState: () => ({ ...page, openingStep: null }),
       subscribe: (listener: (typeof listeners)[0]) => listeners.push(listener),
     },
     actions: {

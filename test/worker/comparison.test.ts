@@ -17,7 +17,7 @@ interface SystemSnapshot {
 
 /** The run, time and hash of every displayed system, main system first. */
 function shown({ app }: AppHarness): readonly SystemSnapshot[] {
-  return [app, ...app.lanes()].map((one) => {
+  return [app, ...app.comparedApps()].map((one) => {
     const frame = one.frame();
     if (!frame) throw new Error('nothing is shown yet');
     return { run: one.store.getState().run, time: frame.time, hash: frame.prefixHash };
@@ -46,7 +46,9 @@ function compared(modes: readonly Mode[] = ['ap', 'tunable'], options: AppHarnes
   harness.frame();
   harness.app.actions.compare(beside(...modes.map((mode) => of(harness.state().run, mode))));
   harness.app.actions.setSpeed(1);
-  harness.until(() => harness.app.lanes().every((comparedRun) => comparedRun.frame() !== null));
+  harness.until(() =>
+    harness.app.comparedApps().every((comparedRun) => comparedRun.frame() !== null),
+  );
   return harness;
 }
 
@@ -59,7 +61,7 @@ function expectMatchesStandalone(harness: AppHarness): void {
     expect(hash, run.mode).toBe(simulated(run, playhead).prefixHash());
   }
   expect(new Set(systems.map(({ hash }) => hash)).size).toBeGreaterThan(1);
-  expect(harness.state().lanes).toEqual(systems.slice(1).map(({ run }) => run));
+  expect(harness.state().comparedRuns).toEqual(systems.slice(1).map(({ run }) => run));
 }
 
 const interventionsOf = (harness: AppHarness): readonly Run['interventions'][] =>
@@ -92,14 +94,14 @@ describe('comparing three systems', () => {
     playUntil(harness, 3.8 * SECOND);
     actions.pay('ravi', 300);
     playUntil(harness, 5 * SECOND);
-    actions.hand({ kind: 'pause', host: 'vashi' });
+    actions.intervene({ kind: 'pause', host: 'vashi' });
     playUntil(harness, 5.5 * SECOND);
     actions.repairAll();
     playUntil(harness, 8 * SECOND);
     rest(harness);
     expectSameInterventions(harness, ['cut', 'invoke', 'invoke', 'pause', 'heal', 'resume']);
     expectMatchesStandalone(harness);
-    const verdicts = [harness.app, ...harness.app.lanes()].map(
+    const verdicts = [harness.app, ...harness.app.comparedApps()].map(
       ({ store }) => store.getState().slice.verdict,
     );
     expect(verdicts).toEqual(['ok', 'violated', 'ok']);
@@ -154,7 +156,7 @@ describe('comparing three systems', () => {
 
   test('shares the traffic level but keeps mode and quorum settings per system', () => {
     const harness = compared(['ap']);
-    const [comparedRun] = harness.app.lanes();
+    const [comparedRun] = harness.app.comparedApps();
     harness.app.actions.refit('crowd.size', 12);
     comparedRun?.actions.tune([{ path: 'services.main.write', value: 2 }], 'tunable');
     rest(harness);
@@ -209,7 +211,7 @@ describe('an intervention that one compared run would refuse', () => {
     playUntil(harness, 2 * SECOND);
     actions.cut(ISLAND);
     playUntil(harness, 4 * SECOND);
-    actions.hand({ kind: 'pause', host: 'vashi' });
+    actions.intervene({ kind: 'pause', host: 'vashi' });
     playUntil(harness, 5 * SECOND);
     rest(harness);
     const { run, frontier } = harness.state();
@@ -239,7 +241,7 @@ describe('an intervention that one compared run would refuse', () => {
     rest(harness);
     const { run } = harness.state();
     const seconds: readonly [() => void, readonly UntimedIntervention['kind'][]][] = [
-      [() => actions.hand({ kind: 'pause', host: 'bkc' }), ['cut', 'pause']],
+      [() => actions.intervene({ kind: 'pause', host: 'bkc' }), ['cut', 'pause']],
       [actions.repairAll, ['cut', 'heal']],
       [actions.undo, []],
     ];
@@ -272,7 +274,7 @@ describe('an intervention that one compared run would refuse', () => {
     actions.cut(ISLAND);
     harness.frame();
     harness.breakLine();
-    actions.hand({ kind: 'pause', host: 'bkc' });
+    actions.intervene({ kind: 'pause', host: 'bkc' });
     rest(harness);
     expectInterventions(harness, [['cut', 'pause'], ['pause']]);
   });
@@ -288,7 +290,7 @@ describe('an intervention that one compared run would refuse', () => {
     actions.setSpeed(1 / 25);
     actions.pay('asha', 100);
     const waits = () =>
-      harness.app.lanes()[0]?.store.getState().slice.phones[0]?.last?.outcome === null;
+      harness.app.comparedApps()[0]?.store.getState().slice.phones[0]?.last?.outcome === null;
     harness.until(({ slice }) => slice.phones[0]?.last?.outcome === 'ok' && waits());
     actions.pay('asha', 100);
     expect(harness.state().notice?.key).toBe('busy');
@@ -335,7 +337,7 @@ test('closing a comparison leaves the main run unchanged, and starting the openi
   harness.app.actions.compare(beside(of(harness.state().run, 'ap')));
   harness.app.actions.startOpening();
   harness.frame();
-  expect(harness.state().lanes).toEqual([]);
+  expect(harness.state().comparedRuns).toEqual([]);
 });
 
 test('a compared system that throws reports the failure without blocking playback', () => {
@@ -345,7 +347,7 @@ test('a compared system that throws reports the failure without blocking playbac
       return simulated(run, 0);
     },
   });
-  const [comparedRun] = harness.app.lanes();
+  const [comparedRun] = harness.app.comparedApps();
   comparedRun?.actions.setMode('tunable');
   for (let i = 0; i < 5; i++) harness.frame();
   expect(comparedRun?.store.getState().trouble?.key).toBe('runFailed');
@@ -363,7 +365,7 @@ test('a compared system that throws with a request in flight does not block late
     },
   });
   const { actions } = harness.app;
-  const [comparedRun] = harness.app.lanes();
+  const [comparedRun] = harness.app.comparedApps();
   actions.setMode('ap');
   rest(harness);
   actions.cut(ISLAND);
@@ -388,13 +390,14 @@ test('a saved link restores the same compared systems at the same time', () => {
   const harness = compared();
   harness.app.actions.cut(ISLAND);
   playUntil(harness, 3 * SECOND);
-  harness.app.lanes()[1]?.actions.tune([{ path: 'services.main.write', value: 2 }]);
+  harness.app.comparedApps()[1]?.actions.tune([{ path: 'services.main.write', value: 2 }]);
   rest(harness);
   harness.app.save();
   const { fragment } = harness.address;
   const again = openAppHarness({ fragment });
   again.until(
-    () => again.app.lanes().length === 2 && again.app.lanes().every((one) => one.frame()),
+    () =>
+      again.app.comparedApps().length === 2 && again.app.comparedApps().every((one) => one.frame()),
   );
   rest(again);
   expect(shown(again)).toEqual(shown(harness));

@@ -53,11 +53,11 @@ test('run, time, hash, branches and interventions survive workers dying or hangi
     const harness = freePlay();
     const { app, state } = harness;
     // Creates a branch by intervening in the past.
-    app.actions.hand({ kind: 'crash', host: 'worli' });
+    app.actions.intervene({ kind: 'crash', host: 'worli' });
     rest(harness);
     app.actions.look(ms(1050));
     rest(harness);
-    app.actions.hand({ kind: 'skew', host: HOST, offset: ms(40) });
+    app.actions.intervene({ kind: 'skew', host: HOST, offset: ms(40) });
     rest(harness);
     const { branches } = state();
     expect(branches).toHaveLength(1);
@@ -68,7 +68,7 @@ test('run, time, hash, branches and interventions survive workers dying or hangi
       for (let i = 0; i < next; i++) harness.frame();
       const intervention = INTERVENTIONS[(done.length - 1) % INTERVENTIONS.length]!;
       if (acts) {
-        app.actions.hand(intervention);
+        app.actions.intervene(intervention);
         done.push(intervention.kind);
       }
       for (let i = 0; i < after; i++) harness.frame();

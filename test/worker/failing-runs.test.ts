@@ -124,7 +124,7 @@ describe('a run that needs the lazy-loaded engine', () => {
 
   test('reports a failed download, restores the previous run and succeeds on retry', async () => {
     let fetch: () => Promise<typeof createSimulation> = down;
-    const harness = openAppHarness({ fetchJudged: () => fetch() });
+    const harness = openAppHarness({ loadFullEngine: () => fetch() });
     harness.app.actions.skipOpening();
     harness.until((state) => state.playhead > ms(1100));
     const { run } = harness.state();

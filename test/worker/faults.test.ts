@@ -32,9 +32,9 @@ function hosted(): RunHost {
     interventions: [],
     engineRevision: ENGINE_REVISION,
   };
-  const tape = { run, playhead: 0, frontier: 0, branches: [], undone: [] };
+  const checkpoint = { run, playhead: 0, frontier: 0, branches: [], undone: [] };
   // The clock advances 1 s per read, so summaries are never throttled.
-  return new RunHost(tape, { createSimulation, wallMs: () => (ms += 1000) });
+  return new RunHost(checkpoint, { createSimulation, wallMs: () => (ms += 1000) });
 }
 
 const hashAt = (host: RunHost, time: number): number =>
@@ -46,11 +46,11 @@ test.each(FAULTS)(
     const host = hosted();
     const calm = hashAt(host, 4 * SECOND);
     host.frame(SECOND, Infinity);
-    expect(host.act(SECOND, fault).refusal).toBeNull();
+    expect(host.intervene(SECOND, fault).refusal).toBeNull();
     const { slice } = host.frame(SECOND + 200_000, Infinity);
     expect(slice!.faults).not.toEqual(NONE);
     const again = fault.kind === 'storm' ? { ...fault, duration: SECOND } : fault;
-    expect(host.act(SECOND + 200_000, again).refusal).toEqual({ kind: 'changes-nothing' });
+    expect(host.intervene(SECOND + 200_000, again).refusal).toEqual({ kind: 'changes-nothing' });
     const after = hashAt(host, 4 * SECOND);
     expect(after).not.toBe(calm);
     host.undo(4 * SECOND);
@@ -67,7 +67,7 @@ test('the summary and frame report all kinds of fault at once', () => {
   for (const [i, fault] of FAULTS.entries()) {
     const at = SECOND + i * 10_000;
     host.frame(at, Infinity);
-    expect(host.act(at, fault).refusal, fault.kind).toBeNull();
+    expect(host.intervene(at, fault).refusal, fault.kind).toBeNull();
   }
   const { block, slice } = host.frame(2 * SECOND, Infinity);
   expect(decodeFrame(block).replicas.map(({ up, paused }) => [up, paused])).toEqual([

@@ -50,12 +50,12 @@ describe.each(['cp', 'ap', 'tunable'] as const)('the event log under %s', (mode)
     host.watch(true);
     const before = feedAt(host, 3_900_000);
     feedAt(host, 1_200_000);
-    host.act(1_200_000, { kind: 'cut', fibres: ['harbour'] });
-    const forked = host.tape.run;
+    host.intervene(1_200_000, { kind: 'cut', fibres: ['harbour'] });
+    const forked = host.checkpoint.run;
     expect(feedAt(host, 2_500_000)).toEqual(straight(forked, 2_500_000));
     expect(feedAt(host, 3_900_000)).not.toEqual(before);
     host.undo(2_500_000);
-    expect(feedAt(host, 2_500_000)).toEqual(straight(host.tape.run, 2_500_000));
+    expect(feedAt(host, 2_500_000)).toEqual(straight(host.checkpoint.run, 2_500_000));
   });
 
   test('counts every protocol note, even when repeats are merged', () => {
@@ -138,7 +138,7 @@ test('opening the event log and inspector does not change the run', () => {
   expect(watched.frame(3_900_000, Infinity).block[1]).toBe(
     alone.frame(3_900_000, Infinity).block[1],
   );
-  expect(watched.tape.run).toEqual(alone.tape.run);
+  expect(watched.checkpoint.run).toEqual(alone.checkpoint.run);
 });
 
 test('the page reconstructs the event log from deltas after any sequence of seeks', () => {

@@ -18,7 +18,7 @@ const strange: Run = { ...plain, settings: [{ path: 'crowd.size', value: 3 }] };
 const load = (runId: number, run: Run): ToWorker => ({
   type: 'load',
   runId,
-  tape: checkpointAt(run),
+  checkpoint: checkpointAt(run),
 });
 const frame = (runId: number): ToWorker & { type: 'frame' } => ({
   type: 'frame',
@@ -39,7 +39,7 @@ function wire() {
   };
   return {
     fetches: () => fetches,
-    fetchJudged: () => {
+    loadFullEngine: () => {
       fetches++;
       return new Promise<typeof createSimulation>((resolve, reject) => {
         open.push({
@@ -56,7 +56,7 @@ function opened() {
   const line = wire();
   const posted: FromWorker[] = [];
   const hear = openMailbox({
-    fetchJudged: line.fetchJudged,
+    loadFullEngine: line.loadFullEngine,
     wallMs: () => 0,
     post: (message) => posted.push(message),
     later: () => undefined,
@@ -82,11 +82,11 @@ describe('lazy-loading the full engine in the worker', () => {
   test('starts as a prefetch on the first cut and is retried on the next cut if it fails', async () => {
     const { hear, said, settle, fetches } = opened();
     const act = (interventions: readonly UntimedIntervention[]): ToWorker => ({
-      type: 'act',
+      type: 'intervene',
       runId: 1,
       question: 1,
       time: 1000,
-      hands: interventions,
+      interventions,
     });
     hear(load(1, plain));
     hear(act([{ kind: 'invoke', client: 'asha', act: { kind: 'check', key: 'wallet' } }]));
@@ -108,12 +108,18 @@ describe('lazy-loading the full engine in the worker', () => {
     hear(frame(1));
     said();
     const intervention: UntimedIntervention = { kind: 'switch', service: 'main', mode: 'ap' };
-    hear({ type: 'act', runId: 1, question: 1, time: 1_500_000, hands: [intervention] });
+    hear({
+      type: 'intervene',
+      runId: 1,
+      question: 1,
+      time: 1_500_000,
+      interventions: [intervention],
+    });
     hear(frame(1));
     expect(said()).toEqual(['fetching 1']);
     await settle('comes');
     expect(fetches()).toBe(1);
-    expect(said()).toEqual(['acted 1', 'frame 1']);
+    expect(said()).toEqual(['intervened 1', 'frame 1']);
   });
 
   describe('is triggered by a mode switch that reaches a Raft-only run', () => {
@@ -127,22 +133,22 @@ describe('lazy-loading the full engine in the worker', () => {
       hear({ type: 'adopt', ...question, interventions: [act] });
       await settle('comes');
       hear(frame(1));
-      expect(said()).toEqual(['loaded 1', 'fetching 1', 'acted 1', 'frame 1']);
+      expect(said()).toEqual(['loaded 1', 'fetching 1', 'intervened 1', 'frame 1']);
     });
 
     test('through the redo stack', async () => {
       const { hear, said, settle } = opened();
-      hear({ type: 'load', runId: 1, tape: { ...checkpointAt(plain), undone: [[act]] } });
+      hear({ type: 'load', runId: 1, checkpoint: { ...checkpointAt(plain), undone: [[act]] } });
       await settle('comes');
       hear({ type: 'redo', ...question });
       hear(frame(1));
-      expect(said()).toEqual(['fetching 1', 'loaded 1', 'acted 1', 'frame 1']);
+      expect(said()).toEqual(['fetching 1', 'loaded 1', 'intervened 1', 'frame 1']);
     });
 
     test('when the worker holds the run from before the switch', async () => {
       const { hear, said, settle } = opened();
       hear(load(0, plain));
-      hear({ type: 'load', runId: 1, from: 0, tape: checkpointAt(runWith('cp', [act])) });
+      hear({ type: 'load', runId: 1, from: 0, checkpoint: checkpointAt(runWith('cp', [act])) });
       await settle('comes');
       hear({ ...frame(1), time: at });
       expect(said()).toEqual(['loaded 0', 'fetching 1', 'loaded 1', 'frame 1']);
@@ -151,11 +157,16 @@ describe('lazy-loading the full engine in the worker', () => {
     test('through the redo stack when the worker holds the run', async () => {
       const { hear, said, settle } = opened();
       hear(load(0, plain));
-      hear({ type: 'load', runId: 1, from: 0, tape: { ...checkpointAt(plain), undone: [[act]] } });
+      hear({
+        type: 'load',
+        runId: 1,
+        from: 0,
+        checkpoint: { ...checkpointAt(plain), undone: [[act]] },
+      });
       await settle('comes');
       hear({ type: 'redo', ...question });
       hear({ ...frame(1), time: at });
-      const heard = ['loaded 0', 'fetching 1', 'loaded 1', 'acted 1', 'frame 1'];
+      const heard = ['loaded 0', 'fetching 1', 'loaded 1', 'intervened 1', 'frame 1'];
       expect(said()).toEqual(heard);
     });
   });
@@ -214,7 +225,7 @@ describe('the engine client while the worker is fetching', () => {
       onFeed: NOTHING,
       onInside: NOTHING,
       onFound: NOTHING,
-      onActed: NOTHING,
+      onIntervened: NOTHING,
       onReached: NOTHING,
       onReplaced: NOTHING,
       onRunFailed: (_, why) => failures.push(why),
@@ -223,7 +234,7 @@ describe('the engine client while the worker is fetching', () => {
     const page = new EngineClient((hear) => {
       lines++;
       const post = openMailbox({
-        fetchJudged: line.fetchJudged,
+        loadFullEngine: line.loadFullEngine,
         wallMs: () => 0,
         post: hear,
         later: NOTHING,

@@ -99,11 +99,11 @@ test('the longer the history, the fewer keyframes are kept', () => {
 
 test('the worker timeout grows with the size of the history', () => {
   const hearers: Parameters<OpenChannel>[0][] = [];
-  const openLine: OpenChannel = (hear) => {
+  const openChannel: OpenChannel = (hear) => {
     hearers.push(hear);
     return { post: () => undefined, close: () => undefined };
   };
-  const client = new EngineClient(openLine, DEAF);
+  const client = new EngineClient(openChannel, DEAF);
   client.load(checkpointAt(RUN));
   hearers[0]?.({
     type: 'reached',

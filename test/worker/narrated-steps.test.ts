@@ -11,9 +11,9 @@ test('narrated steps stop at the run’s start and, going forward, once the repl
     for (let i = 0; i < 40; i++) harness.frame();
   };
   const step = (direction: 1 | -1) => {
-    app.actions.travel({ kind: 'step', by: 'told', direction });
+    app.actions.requestTimeline({ kind: 'step', by: 'narrated', direction });
     settle();
-    return state().travels?.stepped?.at;
+    return state().timelineResults?.stepped?.at;
   };
   const numbers = () => app.frame()!.replicas.map(({ value }) => value);
   app.actions.skipOpening();

@@ -2,7 +2,7 @@
 import { describe, expect, test, vi } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import { OPENING_LEADER, OPENING_SEED } from '../../src/store/run/first-run.ts';
-import type { Beat, OpeningFacts, State } from '../../src/store/state/state.ts';
+import type { OpeningStepId, OpeningFacts, State } from '../../src/store/state/state.ts';
 import { openAppHarness } from './app-harness.ts';
 import type { AppHarness, AppHarnessOptions } from './app-harness.ts';
 
@@ -10,7 +10,7 @@ import type { AppHarness, AppHarnessOptions } from './app-harness.ts';
 vi.setConfig({ testTimeout: 120_000 });
 
 const SOUTH = ['nariman-point', 'worli'];
-const BEATS: Beat[] = [
+const BEATS: OpeningStepId[] = [
   'hello',
   'agree',
   'cut',
@@ -42,16 +42,19 @@ const asks =
   (what: State['asked']) =>
   (state: State): boolean =>
     state.asked === what;
-const beat =
-  (name: Beat) =>
+const atStep =
+  (name: OpeningStepId) =>
   (state: State): boolean =>
-    state.beat === name;
+    state.openingStep === name;
 
 /** Plays until `stop` (by default the end card), confirming every prompt. Returns the steps seen. */
-function playThrough(harness: AppHarness, stop: (state: State) => boolean = asks('doors')): Beat[] {
-  const seen: Beat[] = [];
+function playThrough(
+  harness: AppHarness,
+  stop: (state: State) => boolean = asks('doors'),
+): OpeningStepId[] {
+  const seen: OpeningStepId[] = [];
   const see = (state: State): void => {
-    if (state.beat && seen.at(-1) !== state.beat) seen.push(state.beat);
+    if (state.openingStep && seen.at(-1) !== state.openingStep) seen.push(state.openingStep);
   };
   see(harness.state());
   const unsubscribe = harness.app.store.subscribe(see);
@@ -70,11 +73,11 @@ test('with reduced motion, every press of Next advances the opening, however ear
   harness.until(({ slice }) => slice.time > 0);
   let presses = 0;
   while (harness.state().asked !== 'cut') {
-    const { playhead, beat: before } = harness.state();
+    const { playhead, openingStep: before } = harness.state();
     proceed();
     presses++;
     // Presses again as soon as the last press has any effect, while the worker is still catching up.
-    harness.until((state) => state.playhead > playhead || state.beat !== before, 5000);
+    harness.until((state) => state.playhead > playhead || state.openingStep !== before, 5000);
   }
   expect(presses).toBeGreaterThan(5);
 });
@@ -85,8 +88,8 @@ describe('the opening on its pinned seed', () => {
     const { actions } = harness.app;
     let screen = 0;
 
-    expect(harness.state()).toMatchObject({ beat: 'hello', asked: null, mode: 'cp' });
-    screen += harness.until(beat('agree'));
+    expect(harness.state()).toMatchObject({ openingStep: 'hello', asked: null, mode: 'cp' });
+    screen += harness.until(atStep('agree'));
     expect(signs(harness)).toEqual([600, 600, 600, 600, 600]);
     expect(balances(harness.state())).toEqual({ asha: 600, ravi: 600 });
     expect(harness.state().slice.leader).toBe(OPENING_LEADER);
@@ -147,8 +150,8 @@ describe('the opening on its pinned seed', () => {
 
     actions.setMode('ap');
     harness.frame();
-    expect(harness.state()).toMatchObject({ beat: 'replay', rewinding: true });
-    screen += harness.until(beat('verdict'));
+    expect(harness.state()).toMatchObject({ openingStep: 'replay', rewinding: true });
+    screen += harness.until(atStep('verdict'));
     expect(harness.state()).toMatchObject({ mode: 'ap', playhead: sameMoment });
     expect(harness.state().run.interventions).toEqual(interventions);
     expect(factsOf(harness.state())).toMatchObject({
@@ -170,7 +173,7 @@ describe('the opening on its pinned seed', () => {
 
     screen += harness.until(asks('repair'));
     actions.proceed();
-    screen += harness.until(beat('settled'));
+    screen += harness.until(atStep('settled'));
     expect(harness.state().slice.groups.length).toBe(1);
     expect(signs(harness)).toEqual([200, 200, 200, 200, 200]);
     expect(factsOf(harness.state())).toMatchObject({
@@ -188,7 +191,12 @@ describe('the opening on its pinned seed', () => {
     expect(screen).toBeLessThan(60_000 - 3 * 1500);
     actions.proceed();
     harness.frame();
-    expect(harness.state()).toMatchObject({ beat: null, asked: null, facts: null, mode: 'cp' });
+    expect(harness.state()).toMatchObject({
+      openingStep: null,
+      asked: null,
+      facts: null,
+      mode: 'cp',
+    });
     expect(harness.state().run.interventions).toEqual([]);
   });
 
@@ -245,7 +253,7 @@ describe('user input during the opening', () => {
     harness.until(asks('cut'));
     // Separates Nariman Point and Vashi from the rest.
     harness.app.actions.cut(['coast-road', 'dadar-sion-rail', 'sion-panvel-bridge', 'airoli']);
-    harness.until(beat('parted'));
+    harness.until(atStep('parted'));
     playThrough(harness, asks('rule'));
     const facts = factsOf(harness.state());
     expect(facts.cut).toBeNull();
@@ -260,7 +268,7 @@ describe('user input during the opening', () => {
     harness.until(asks('cut'));
     harness.until((state) => state.nudge, 8100);
     for (let i = 0; i < 3000; i++) harness.frame();
-    expect(harness.state()).toMatchObject({ beat: 'cut', nudge: true });
+    expect(harness.state()).toMatchObject({ openingStep: 'cut', nudge: true });
     harness.app.actions.proceed();
     harness.frame();
     expect(harness.state().nudge).toBe(false);
@@ -274,7 +282,7 @@ describe('user input during the opening', () => {
     harness.app.actions.proceed();
     harness.until(asks('next'));
     leaveAlone();
-    expect(harness.state()).toMatchObject({ beat: 'settled', asked: 'next' });
+    expect(harness.state()).toMatchObject({ openingStep: 'settled', asked: 'next' });
     harness.app.actions.proceed();
     harness.until(asks('doors'));
   });
@@ -288,19 +296,19 @@ describe('user input during the opening', () => {
     app.store.setState({ led: true });
     until(asks('next'));
     leaveAlone();
-    expect(state()).toMatchObject({ beat: 'hello', asked: 'next' });
+    expect(state()).toMatchObject({ openingStep: 'hello', asked: 'next' });
     playThrough(harness, asks('repair'));
     leaveAlone();
-    expect(state()).toMatchObject({ beat: 'repair', asked: 'repair' });
+    expect(state()).toMatchObject({ openingStep: 'repair', asked: 'repair' });
     app.actions.proceed();
     until(asks('next'));
     leaveAlone();
-    expect(state().beat).toBe('settled');
+    expect(state().openingStep).toBe('settled');
     app.actions.proceed();
     until(asks('doors'));
     app.actions.undo();
     until(asks('next'));
-    expect(state().beat).toBe('settled');
+    expect(state().openingStep).toBe('settled');
   });
 
   test('in presenter view each press advances one caption, and undo goes back one', () => {
@@ -311,9 +319,9 @@ describe('user input during the opening', () => {
       until(({ asked }) => asked !== null);
       // Lets pending frames arrive; the opening does not advance meanwhile.
       for (let i = 0; i < 40; i++) harness.frame();
-      const { beat, asked, mode, playhead, slice } = state();
+      const { openingStep, asked, mode, playhead, slice } = state();
       const cuts = Object.keys(slice.cuts).length;
-      return { beat, asked, mode, playhead, cuts, signs: signs(harness) };
+      return { openingStep, asked, mode, playhead, cuts, signs: signs(harness) };
     };
     const texts = [shown()];
     while (state().asked !== 'doors') {
@@ -321,7 +329,7 @@ describe('user input during the opening', () => {
       harness.frame();
       texts.push(shown());
     }
-    expect(texts.map((text) => text.beat).join(' ')).toBe(
+    expect(texts.map((text) => text.openingStep).join(' ')).toBe(
       'hello agree cut parted ask refused refused rule replay verdict repair settled end',
     );
     for (const text of texts.slice(0, -1).toReversed()) {
@@ -340,7 +348,7 @@ describe('user input during the opening', () => {
       for (let i = 0; i < 30; i++) harness.frame();
     };
     proceed();
-    harness.until(beat('verdict'));
+    harness.until(atStep('verdict'));
     undo();
     harness.until((state) => state.asked === 'rule' && state.mode === 'cp');
     settle();
@@ -362,9 +370,9 @@ describe('user input during the opening', () => {
     harness.app.actions.proceed();
     harness.app.actions.play(false);
     for (let i = 0; i < 600; i++) harness.frame();
-    expect(harness.state().beat).toBe('parted');
+    expect(harness.state().openingStep).toBe('parted');
     harness.app.actions.skipOpening();
-    harness.until((state) => state.beat === null && state.slice.operations.length === 0);
+    harness.until((state) => state.openingStep === null && state.slice.operations.length === 0);
     expect(harness.state()).toMatchObject({ mode: 'cp', playing: true });
   });
 });

@@ -186,9 +186,9 @@ describe('the other mode’s dashed series', () => {
 
   test('retries after its code fails to download', async () => {
     let isOnline = false;
-    const fetchJudged = () =>
+    const loadFullEngine = () =>
       isOnline ? Promise.resolve(createSimulation) : Promise.reject(new Error('offline'));
-    const harness = open({ run: runOf({ scenario: 'mumbai' }) }, { fetchJudged });
+    const harness = open({ run: runOf({ scenario: 'mumbai' }) }, { loadFullEngine });
     const pass = async (seconds: number): Promise<void> => {
       for (let i = 0; i < 10 * seconds; i++) await Promise.resolve(harness.frame(100));
     };

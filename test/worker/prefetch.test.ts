@@ -172,13 +172,13 @@ describe('a prefetched mode', () => {
   test('never stands beside the readings of the mode before', () => {
     const link = encodeLink({ run: runOf({ scenario: 'merging', mode: 'ap' }), playhead: AT });
     const { app, state, rest, choose } = openAtRest({ fragment: link.ok ? link.value : '' });
-    app.actions.travel({ kind: 'readings', readings: ['{"measure":"ok"}'], wanted: true });
+    app.actions.requestTimeline({ kind: 'readings', readings: ['{"measure":"ok"}'], wanted: true });
     rest();
-    expect(state().travels?.readings).toBeTruthy();
+    expect(state().timelineResults?.readings).toBeTruthy();
     expect(choose('cp')).toBe(0);
-    expect(state().travels?.readings).toBeNull();
+    expect(state().timelineResults?.readings).toBeNull();
     rest();
-    expect(state().travels?.readings).toBeTruthy();
+    expect(state().timelineResults?.readings).toBeTruthy();
   });
 
   test('supports seeking through its past, and undo returns without a replay', () => {

@@ -111,6 +111,6 @@ test('a narrated search ends exactly at its limit even if replicas change at tha
   const back = 500;
   straight.runUntil(end - back + STRIDE);
   expect(heard()).toBeGreaterThan(2);
-  const { found } = searched(run, end - 60_000_000 - back, 'told', back);
+  const { found } = searched(run, end - 60_000_000 - back, 'narrated', back);
   expect(found).toMatchObject({ kind: 'step', at: null, end });
 });

@@ -27,7 +27,7 @@ const BROKEN: readonly UntimedIntervention[] = [
 function freePlay(): AppHarness {
   const harness = openAppHarness();
   harness.app.actions.skipOpening();
-  harness.until(({ beat, replaying }) => beat === null && replaying === null);
+  harness.until(({ openingStep, replaying }) => openingStep === null && replaying === null);
   harness.app.actions.play(false);
   return harness;
 }
@@ -52,7 +52,7 @@ test('“Repair all” fixes all faults at one instant, undoes as one step and r
       const harness = freePlay();
       const { actions } = harness.app;
       faults.forEach((fault, i) => {
-        actions.hand(fault);
+        actions.intervene(fault);
         settle(harness, i + 1);
       });
       const broken = pendingRepairs(harness);
@@ -83,10 +83,10 @@ test('“Repair all” fixes all faults at one instant, undoes as one step and r
 test('“Repair all” covers a fault injected just before it, and a second press does nothing', () => {
   const harness = freePlay();
   const { actions } = harness.app;
-  actions.hand({ kind: 'cut', fibres: ['harbour', 'airoli'] });
-  actions.hand({ kind: 'pause', host: 'bkc' });
+  actions.intervene({ kind: 'cut', fibres: ['harbour', 'airoli'] });
+  actions.intervene({ kind: 'pause', host: 'bkc' });
   // No frame runs between this crash and the repair.
-  actions.hand({ kind: 'crash', host: 'worli' });
+  actions.intervene({ kind: 'crash', host: 'worli' });
   actions.repairAll();
   actions.repairAll();
   harness.until(({ run }) => run.interventions.length === 6);
@@ -102,7 +102,7 @@ test('“Repair all” reports that nothing is broken, noting an active storm', 
   actions.repairAll();
   harness.until(({ notice }) => notice !== null);
   expect(harness.state().notice).toEqual({ key: 'nothingBroken', parameters: { storm: 0 } });
-  actions.hand({ kind: 'storm', fibres: ['harbour'], duration: 5_000_000 });
+  actions.intervene({ kind: 'storm', fibres: ['harbour'], duration: 5_000_000 });
   settle(harness, 1);
   actions.repairAll();
   harness.until(({ notice }) => notice?.key === 'nothingBroken');
@@ -113,13 +113,13 @@ test('“Repair all” reports that nothing is broken, noting an active storm', 
 test('“Repair all” with a single fault shows that repair’s own notice', () => {
   const harness = freePlay();
   const { actions } = harness.app;
-  actions.hand({ kind: 'crash', host: 'worli' });
+  actions.intervene({ kind: 'crash', host: 'worli' });
   settle(harness, 1);
   actions.repairAll();
   settle(harness, 2);
   expect(harness.state().notice).toMatchObject({
     key: 'handDone',
-    hand: { kind: 'restart', host: 'worli' },
+    intervention: { kind: 'restart', host: 'worli' },
   });
 });
 
@@ -144,7 +144,7 @@ test('a link copied right after an intervention, undo or redo never has the prev
     // Guards against passing trivially with links that never have a hash.
     expect(linksWithHash).toBeGreaterThan(0);
   };
-  actions.hand({ kind: 'crash', host: 'worli' });
+  actions.intervene({ kind: 'crash', host: 'worli' });
   honest();
   for (const act of [actions.undo, actions.redo]) {
     act();

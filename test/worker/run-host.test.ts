@@ -86,18 +86,22 @@ describe('stepping a run frame by frame', () => {
       },
     });
     host.frame(2_100_000, Infinity);
-    const { refusal, tape } = host.act(2_100_000, { kind: 'switch', service: 'main', mode: 'ap' });
+    const { refusal, checkpoint } = host.intervene(2_100_000, {
+      kind: 'switch',
+      service: 'main',
+      mode: 'ap',
+    });
     expect([refusal, composed]).toEqual([null, [false, true]]);
-    expect(hashAt(host, 4_000_000)).toBe(simulated(tape.run, 4_000_000).prefixHash());
+    expect(hashAt(host, 4_000_000)).toBe(simulated(checkpoint.run, 4_000_000).prefixHash());
   });
 
   test('records interventions made one by one as the equivalent scripted run', () => {
     const host = hostOf(runWith('cp', []));
     for (const { at, ...intervention } of OPENING_INTERVENTIONS) {
       host.frame(at - 1, Infinity);
-      expect(host.act(at - 1, intervention).refusal).toBeNull();
+      expect(host.intervene(at - 1, intervention).refusal).toBeNull();
     }
-    expect(host.tape.run.interventions).toEqual(OPENING_INTERVENTIONS);
+    expect(host.checkpoint.run.interventions).toEqual(OPENING_INTERVENTIONS);
     expect(hashAt(host, 4_000_000)).toBe(simulated(runWith('cp'), 4_000_000).prefixHash());
   });
 });
@@ -153,19 +157,19 @@ describe('an intervention', () => {
     const host = hostOf(runWith('cp', []));
     host.work(Infinity);
     host.frame(1_200_000, Infinity);
-    const { tape, refusal } = host.act(1_200_000, { kind: 'cut', fibres: ISLAND });
+    const { checkpoint, refusal } = host.intervene(1_200_000, { kind: 'cut', fibres: ISLAND });
     expect(refusal).toBeNull();
-    expect(tape.branches).toEqual([]);
-    expect(tape.playhead).toBe(1_200_001);
-    expect(tape.run.interventions).toEqual([{ kind: 'cut', at: 1_200_001, fibres: ISLAND }]);
+    expect(checkpoint.branches).toEqual([]);
+    expect(checkpoint.playhead).toBe(1_200_001);
+    expect(checkpoint.run.interventions).toEqual([{ kind: 'cut', at: 1_200_001, fibres: ISLAND }]);
   });
 
   test('before the latest played time creates a branch and keeps the old one', () => {
     const host = hostOf(runWith('cp', OPENING_INTERVENTIONS.slice(0, 2)));
     host.frame(2_500_000, Infinity);
     host.frame(1_200_000, Infinity);
-    const { tape } = host.act(1_200_000, { kind: 'cut', fibres: ['harbour'] });
-    expect(tape.branches).toEqual([
+    const { checkpoint } = host.intervene(1_200_000, { kind: 'cut', fibres: ['harbour'] });
+    expect(checkpoint.branches).toEqual([
       {
         id: 1,
         name: null,
@@ -174,34 +178,37 @@ describe('an intervention', () => {
         shownUntil: 2_500_000,
       },
     ]);
-    expect(tape.run.interventions.map(({ kind, at }) => [kind, at])).toEqual([
+    expect(checkpoint.run.interventions.map(({ kind, at }) => [kind, at])).toEqual([
       ['invoke', 1_000_001],
       ['cut', 1_200_001],
     ]);
-    const truth = simulated(tape.run, 2_000_000);
+    const truth = simulated(checkpoint.run, 2_000_000);
     expect(hashAt(host, 2_000_000)).toBe(truth.prefixHash());
   });
 
   test('without effect is refused and not recorded', () => {
     const host = hostOf(runWith('cp', []));
     host.frame(1_000_000, Infinity);
-    const before = host.tape;
-    expect(host.act(1_000_000, { kind: 'heal', fibres: ISLAND }).refusal).toEqual({
+    const before = host.checkpoint;
+    expect(host.intervene(1_000_000, { kind: 'heal', fibres: ISLAND }).refusal).toEqual({
       kind: 'changes-nothing',
     });
-    expect(host.tape).toEqual(before);
-    host.act(1_000_000, { kind: 'cut', fibres: ISLAND });
-    const again = host.act(host.tape.playhead, { kind: 'cut', fibres: ISLAND });
+    expect(host.checkpoint).toEqual(before);
+    host.intervene(1_000_000, { kind: 'cut', fibres: ISLAND });
+    const again = host.intervene(host.checkpoint.playhead, { kind: 'cut', fibres: ISLAND });
     expect(again.refusal).toEqual({ kind: 'changes-nothing' });
-    expect(host.tape.run.interventions.length).toBe(1);
+    expect(host.checkpoint.run.interventions.length).toBe(1);
   });
 
   test('made on the same paused frame as another is recorded 1 µs later', () => {
     const host = hostOf(runWith('cp', []));
     host.frame(1_000_000, Infinity);
-    host.act(1_000_000, { kind: 'cut', fibres: ISLAND });
-    const { tape } = host.act(host.tape.playhead, { kind: 'heal', fibres: ISLAND });
-    expect(tape.run.interventions.map(({ kind, at }) => [kind, at])).toEqual([
+    host.intervene(1_000_000, { kind: 'cut', fibres: ISLAND });
+    const { checkpoint } = host.intervene(host.checkpoint.playhead, {
+      kind: 'heal',
+      fibres: ISLAND,
+    });
+    expect(checkpoint.run.interventions.map(({ kind, at }) => [kind, at])).toEqual([
       ['cut', 1_000_001],
       ['heal', 1_000_002],
     ]);
@@ -223,16 +230,16 @@ describe('undo', () => {
     const host = hostOf(runWith('ap'));
     host.frame(3_600_000, Infinity);
     for (let left = OPENING_INTERVENTIONS.length - 1; left >= 0; left--) {
-      const { tape, refusal } = host.undo(3_600_000);
+      const { checkpoint, refusal } = host.undo(3_600_000);
       expect(refusal).toBeNull();
-      expect(tape.run.interventions).toEqual(OPENING_INTERVENTIONS.slice(0, left));
+      expect(checkpoint.run.interventions).toEqual(OPENING_INTERVENTIONS.slice(0, left));
       const truth = simulated(runWith('ap', OPENING_INTERVENTIONS.slice(0, left)), 3_600_000);
       expect(hashAt(host, 3_600_000)).toBe(truth.prefixHash());
     }
     expect(host.undo(3_600_000).refusal).toEqual({ kind: 'changes-nothing' });
     for (const _ of OPENING_INTERVENTIONS) host.redo(3_600_000);
     expect(host.redo(3_600_000).refusal).toEqual({ kind: 'changes-nothing' });
-    expect(host.tape.run.interventions).toEqual(OPENING_INTERVENTIONS);
+    expect(host.checkpoint.run.interventions).toEqual(OPENING_INTERVENTIONS);
     expect(hashAt(host, 3_600_000)).toBe(simulated(runWith('ap'), 3_600_000).prefixHash());
   });
 
@@ -240,33 +247,33 @@ describe('undo', () => {
     const host = hostOf(runWith('ap'));
     host.frame(3_600_000, Infinity);
     host.frame(1_200_000, Infinity);
-    const forked = host.act(1_200_000, { kind: 'cut', fibres: ['harbour'] }).tape.run;
+    const forked = host.intervene(1_200_000, { kind: 'cut', fibres: ['harbour'] }).checkpoint.run;
     host.frame(1_300_000, Infinity);
     for (const _ of [1, 2]) {
-      const { tape } = host.undo(1_300_000);
-      expect(tape.run).toEqual(runWith('ap'));
-      expect([tape.playhead, tape.frontier]).toEqual([1_300_000, 3_600_000]);
+      const { checkpoint } = host.undo(1_300_000);
+      expect(checkpoint.run).toEqual(runWith('ap'));
+      expect([checkpoint.playhead, checkpoint.frontier]).toEqual([1_300_000, 3_600_000]);
       expect(hashAt(host, 3_600_000)).toBe(simulated(runWith('ap'), 3_600_000).prefixHash());
-      expect(host.redo(1_300_000).tape.run).toEqual(forked);
+      expect(host.redo(1_300_000).checkpoint.run).toEqual(forked);
       expect(hashAt(host, 2_000_000)).toBe(simulated(forked, 2_000_000).prefixHash());
     }
     // A further undo removes the original branch's last intervention.
     host.undo(1_300_000);
-    expect(host.undo(1_300_000).tape.run).toEqual(
+    expect(host.undo(1_300_000).checkpoint.run).toEqual(
       runWith('ap', OPENING_INTERVENTIONS.slice(0, -1)),
     );
   });
 
   test('treats interventions made at the same time in different branches as separate steps', () => {
     const host = hostOf(runWith('ap', []));
-    const kinds = (): string[] => host.tape.run.interventions.map(({ kind }) => kind);
+    const kinds = (): string[] => host.checkpoint.run.interventions.map(({ kind }) => kind);
     const interventions: UntimedIntervention[] = [
       { kind: 'cut', fibres: ['harbour'] },
       { kind: 'crash', host: 'bkc' },
     ];
     for (const intervention of interventions) {
       host.frame(2_000_000, Infinity);
-      host.act(2_000_000, intervention);
+      host.intervene(2_000_000, intervention);
     }
     const seen = [kinds()];
     for (const turn of ['undo', 'undo', 'redo', 'redo'] as const) {
@@ -279,31 +286,31 @@ describe('undo', () => {
   test('restores the original branch after many undo and redo cycles without piling up branches', () => {
     const host = hostOf(runWith('ap'));
     host.frame(3_600_000, Infinity);
-    host.act(1_200_000, { kind: 'cut', fibres: ['harbour'] });
+    host.intervene(1_200_000, { kind: 'cut', fibres: ['harbour'] });
     for (let i = 0; i < 70; i++) {
-      expect(host.undo(1_300_000).tape.run).toEqual(runWith('ap'));
+      expect(host.undo(1_300_000).checkpoint.run).toEqual(runWith('ap'));
       host.redo(1_300_000);
     }
-    expect(host.tape.branches.length).toBeLessThan(5);
+    expect(host.checkpoint.branches.length).toBeLessThan(5);
   });
 
   test('cannot be redone after a new intervention', () => {
     const host = hostOf(runWith('ap'));
     host.frame(3_600_000, Infinity);
     host.undo(3_600_000);
-    host.act(3_600_000, { kind: 'cut', fibres: ['airoli'] });
-    expect(host.tape.undone).toEqual([]);
+    host.intervene(3_600_000, { kind: 'cut', fibres: ['airoli'] });
+    expect(host.checkpoint.undone).toEqual([]);
   });
 });
 
 test('a new host restores the same state from a checkpoint', () => {
   const first = hostOf(runWith('ap', []));
   first.frame(1_000_000, Infinity);
-  first.act(1_000_000, { kind: 'cut', fibres: ISLAND });
+  first.intervene(1_000_000, { kind: 'cut', fibres: ISLAND });
   first.frame(1_700_000, Infinity);
-  const second = new RunHost(first.tape, { createSimulation, wallMs: () => 0 });
+  const second = new RunHost(first.checkpoint, { createSimulation, wallMs: () => 0 });
   expect(hashAt(second, 1_700_000)).toBe(hashAt(first, 1_700_000));
-  expect(second.tape).toEqual(first.tape);
+  expect(second.checkpoint).toEqual(first.checkpoint);
 });
 
 describe('run summaries', () => {
@@ -399,9 +406,9 @@ test('a host adopts a checkpoint of the same run with different interventions an
       host.frame(from, Infinity);
       expect(host.plays(run)).toBe(true);
       expect(host.plays({ ...run, seed: run.seed + 1 })).toBe(false);
-      const tape = { ...checkpointAt(run), playhead: to, frontier: to };
-      host.take(tape);
-      expect(host.tape).toEqual(tape);
+      const checkpoint = { ...checkpointAt(run), playhead: to, frontier: to };
+      host.take(checkpoint);
+      expect(host.checkpoint).toEqual(checkpoint);
       expect(hashAt(host, to)).toBe(simulated(run, to).prefixHash());
       host.work(Infinity);
       expect(hashAt(host, to + 500_000)).toBe(simulated(run, to + 500_000).prefixHash());

@@ -24,7 +24,7 @@ describe('opening another scenario', () => {
     const harness = freePlay();
     india(harness);
     const { state, app, until } = harness;
-    expect(state()).toMatchObject({ playing: true, panel: null, beat: null });
+    expect(state()).toMatchObject({ playing: true, panel: null, openingStep: null });
     expect(state().slice.phones.map(({ client }) => client)).toEqual([
       'meera',
       'kabir',

@@ -180,7 +180,7 @@ describe('opening a shared link', () => {
     sender.app.actions.setMode('ap');
     sender.until((state) => state.mode === 'ap' && state.branches.length === 1);
     const [left] = sender.state().branches;
-    sender.app.actions.travel({ kind: 'name', branch: left!.id, name: 'If it refused' });
+    sender.app.actions.requestTimeline({ kind: 'name', branch: left!.id, name: 'If it refused' });
     sender.until((state) => !state.rewinding && state.slice.time === state.playhead);
     settle(sender);
     const { fragment, leftOut } = sender.app.actions.link({});
@@ -191,7 +191,7 @@ describe('opening a shared link', () => {
     settle(harness);
     expect(harness.state().branches).toEqual([{ ...left, id: 1, name: 'If it refused' }]);
     expect(harness.app.actions.link({}).fragment).toBe(fragment);
-    harness.app.actions.travel({ kind: 'open', branch: 1 });
+    harness.app.actions.requestTimeline({ kind: 'open', branch: 1 });
     harness.until((state) => state.mode === 'cp' && state.replaying === null);
     expect(harness.state().run).toEqual(left!.run);
   });
@@ -202,26 +202,26 @@ describe('opening a shared link', () => {
     actions.setMode('ap');
     sender.until((state) => state.mode === 'ap' && state.branches.length === 1);
     const [left] = sender.state().branches;
-    actions.travel({ kind: 'open', branch: left!.id });
+    actions.requestTimeline({ kind: 'open', branch: left!.id });
     sender.until((state) => state.mode === 'cp' && state.replaying === null);
     const { run } = sender.state();
     actions.compare([
       { run: { ...run, mode: 'ap' }, parked: [] },
       { run: { ...run, mode: 'tunable' }, parked: [] },
     ]);
-    sender.until((state) => state.lanes.length === 2);
+    sender.until((state) => state.comparedRuns.length === 2);
     settle(sender);
     const { fragment } = actions.link({});
-    const { playhead, lanes } = sender.state();
+    const { playhead, comparedRuns } = sender.state();
 
     const harness = openAppHarness({ fragment });
-    harness.until((state) => state.replaying === null && state.lanes.length === 2);
+    harness.until((state) => state.replaying === null && state.comparedRuns.length === 2);
     settle(harness);
-    expect(harness.state()).toMatchObject({ run, playhead, lanes });
+    expect(harness.state()).toMatchObject({ run, playhead, comparedRuns });
     expect(harness.state().slice.prefixHash).toBe(sender.state().slice.prefixHash);
     expect(harness.state().notice).toBeNull();
-    for (const [i, comparedRun] of harness.app.lanes().entries()) {
-      const other = sender.app.lanes()[i]!;
+    for (const [i, comparedRun] of harness.app.comparedApps().entries()) {
+      const other = sender.app.comparedApps()[i]!;
       expect(comparedRun.store.getState().slice.prefixHash).toBe(
         other.store.getState().slice.prefixHash,
       );
@@ -238,14 +238,14 @@ describe('opening a shared link', () => {
       () => actions.cut(ISLAND),
       () => actions.pay('asha', 100),
       () => actions.check('ravi'),
-      () => actions.hand({ kind: 'crash', host: 'bkc' }),
+      () => actions.intervene({ kind: 'crash', host: 'bkc' }),
       () => actions.heal(ISLAND),
       actions.repairAll,
       () => actions.setMode('cp'),
       () => actions.tune([{ path: 'services.main.read', value: 'ONE' }]),
       () => actions.refit('crowd.size', 12),
       actions.anotherSeed,
-      () => actions.travel({ kind: 'shift', act: run.interventions[0]!, by: 1000 }),
+      () => actions.requestTimeline({ kind: 'shift', act: run.interventions[0]!, by: 1000 }),
       actions.undo,
       actions.redo,
     ];
@@ -275,24 +275,24 @@ describe('opening a shared link', () => {
       compare: [{ ...paid, mode: 'cp' }],
     });
     const { actions } = harness.app;
-    harness.until((state) => state.slice.time === 2 * SECOND && state.lanes.length === 1);
+    harness.until((state) => state.slice.time === 2 * SECOND && state.comparedRuns.length === 1);
     settle(harness);
-    const [comparedRun] = harness.app.lanes();
+    const [comparedRun] = harness.app.comparedApps();
     comparedRun!.actions.setMode('tunable');
     settle(harness);
-    expect(harness.state()).toMatchObject({ notice: null, lanes: [{ mode: 'tunable' }] });
-    const { lanes } = harness.state();
+    expect(harness.state()).toMatchObject({ notice: null, comparedRuns: [{ mode: 'tunable' }] });
+    const { comparedRuns } = harness.state();
     for (const { actions: own } of [harness.app, comparedRun!]) {
       actions.dismissNotice();
       own.tune([{ path: 'services.main.read', value: 'ONE' }], 'tunable');
       settle(harness);
       expect(harness.state()).toMatchObject({ notice: { key: 'locked' }, run: { mode: 'ap' } });
-      expect(harness.state().lanes).toBe(lanes);
+      expect(harness.state().comparedRuns).toBe(comparedRuns);
     }
     actions.unlock();
     comparedRun!.actions.tune([{ path: 'services.main.read', value: 'ONE' }], 'tunable');
     settle(harness);
-    expect(harness.state().lanes[0]?.settings).toHaveLength(1);
+    expect(harness.state().comparedRuns[0]?.settings).toHaveLength(1);
   });
 
   test('shows no hash warning if the user seeks or changes the mode while it loads', () => {

@@ -71,7 +71,7 @@ test('starting the opening cancels a mode change that is waiting for lazy featur
   harness.app.actions.startOpening();
   await slow.come();
   frames(harness, 60);
-  expect(harness.state()).toMatchObject({ beat: 'hello', mode: 'cp' });
+  expect(harness.state()).toMatchObject({ openingStep: 'hello', mode: 'cp' });
 });
 
 test('a saved run that loads late does not replace what the user started meanwhile', async () => {
@@ -84,13 +84,13 @@ test('a saved run that loads late does not replace what the user started meanwhi
   frames(harness, 20);
   await slow.come();
   frames(harness, 20);
-  expect(harness.state()).toMatchObject({ beat: 'hello', replaying: null });
+  expect(harness.state()).toMatchObject({ openingStep: 'hello', replaying: null });
 });
 
 test('an intervention before any run has loaded is ignored safely', () => {
   const saved = new Map([['cap-local', SAVED_STATE]]);
   const harness = openAppHarness({ saved, workshop: delayedFeatures().late });
-  harness.app.actions.hand({ kind: 'crash', host: 'worli' });
+  harness.app.actions.intervene({ kind: 'crash', host: 'worli' });
   frames(harness, 1_100);
   expect(harness.state().trouble).toBeNull();
   expect(harness.workersOpened()).toBeLessThanOrEqual(1);
@@ -126,7 +126,7 @@ test('an intervention superseded by a seed change is neither recorded nor undoab
   const harness = freePlay();
   harness.app.actions.cut(ISLAND);
   harness.until((state) => state.slice.groups.length === 2);
-  harness.app.actions.hand({ kind: 'crash', host: 'worli' });
+  harness.app.actions.intervene({ kind: 'crash', host: 'worli' });
   harness.app.actions.anotherSeed();
   harness.until((state) => state.replaying === null && state.canUndo);
   frames(harness, 60);
@@ -140,7 +140,7 @@ test('an intervention superseded by a seed change is neither recorded nor undoab
 
 test('starting again clears the last intervention’s notice', () => {
   const harness = freePlay();
-  harness.app.actions.hand({ kind: 'crash', host: 'worli' });
+  harness.app.actions.intervene({ kind: 'crash', host: 'worli' });
   harness.until((state) => state.notice?.key === 'handDone');
   harness.app.actions.startAgain();
   expect(harness.state().notice).toBeNull();

@@ -39,18 +39,18 @@ test('stepping seeks to violations and faults and reports the events there', () 
   const harness = partitionedRun();
   const { actions } = harness.app;
   const { slice, run } = harness.state();
-  actions.travel({ kind: 'step', by: 'contradiction', direction: -1 });
+  actions.requestTimeline({ kind: 'step', by: 'contradiction', direction: -1 });
   settle(harness);
   expect(harness.state().playhead).toBe(slice.violations[0]!.time);
-  expect(harness.state().travels?.stepped?.lines.map(({ happening }) => happening.kind)).toContain(
-    'contradiction',
-  );
-  actions.travel({ kind: 'step', by: 'fault', direction: -1 });
+  expect(
+    harness.state().timelineResults?.stepped?.lines.map(({ happening }) => happening.kind),
+  ).toContain('contradiction');
+  actions.requestTimeline({ kind: 'step', by: 'fault', direction: -1 });
   settle(harness);
   expect(harness.state().playhead).toBe(run.interventions[0]!.at);
-  actions.travel({ kind: 'step', by: 'fault', direction: 1 });
+  actions.requestTimeline({ kind: 'step', by: 'fault', direction: 1 });
   settle(harness);
-  expect(harness.state().travels?.stepped).toMatchObject({ by: 'fault', at: null });
+  expect(harness.state().timelineResults?.stepped).toMatchObject({ by: 'fault', at: null });
   expect(harness.state().playhead).toBe(run.interventions[0]!.at);
   expect(harness.state().run).toEqual(run);
 });
@@ -79,13 +79,13 @@ test('the timeline marks exactly the violations up to the playhead', () => {
   harness.until(({ mode, playhead }) => mode === 'ap' && playhead > 1_500_000);
   actions.cut(ISLAND);
   const edges = [0, 60_000_000];
-  actions.travel({ kind: 'marks', edges });
+  actions.requestTimeline({ kind: 'marks', edges });
   harness.until(({ slice }) => slice.violations.length > 5);
   actions.play(false);
   settle(harness);
-  const { slice, travels } = harness.state();
-  expect(travels?.marks).toMatchObject({ edges, counts: { fault: [1] } });
-  expect(travels?.marks?.counts.contradiction).toEqual([slice.violations.length]);
+  const { slice, timelineResults } = harness.state();
+  expect(timelineResults?.marks).toMatchObject({ edges, counts: { fault: [1] } });
+  expect(timelineResults?.marks?.counts.contradiction).toEqual([slice.violations.length]);
 });
 
 test('an intervention in the past creates a branch, and the original can be named and reopened', () => {
@@ -109,9 +109,9 @@ test('an intervention in the past creates a branch, and the original can be name
     until: first.frontier,
     leaves: { row: 0, at: Math.min(forked.playhead, first.run.interventions[1]!.at) - 1 },
   });
-  actions.travel({ kind: 'name', branch: there!.branches[0]!, name: ' Both paid ' });
+  actions.requestTimeline({ kind: 'name', branch: there!.branches[0]!, name: ' Both paid ' });
   settle(harness);
-  actions.travel({ kind: 'open', branch: there!.branches[0]! });
+  actions.requestTimeline({ kind: 'open', branch: there!.branches[0]! });
   settle(harness);
   const opened = harness.state();
   expect(opened.run).toEqual(first.run);
@@ -134,28 +134,28 @@ test('a branch keeps its name and number when another branch forks from it', () 
       name,
       run.interventions.length,
     ]);
-  actions.travel({ kind: 'name', branch: null, name: 'Pause' });
+  actions.requestTimeline({ kind: 'name', branch: null, name: 'Pause' });
   settle(harness);
   expect(summarize()).toEqual([[1, 'Pause', 2]]);
   // The branch grows after being named, so its named prefix is shared with the next fork.
-  actions.hand({ kind: 'crash', host: 'bkc' });
+  actions.intervene({ kind: 'crash', host: 'bkc' });
   settle(harness);
   actions.look(5_000_000);
   settle(harness);
-  actions.hand({ kind: 'crash', host: 'worli' });
+  actions.intervene({ kind: 'crash', host: 'worli' });
   settle(harness);
-  actions.travel({ kind: 'name', branch: null, name: 'Worli' });
+  actions.requestTimeline({ kind: 'name', branch: null, name: 'Worli' });
   settle(harness);
   expect(summarize()).toEqual([
     [2, 'Worli', 3],
     [1, 'Pause', 3],
   ]);
-  actions.travel({ kind: 'name', branch: harness.state().branches[0]!.id, name: '' });
+  actions.requestTimeline({ kind: 'name', branch: harness.state().branches[0]!.id, name: '' });
   settle(harness);
   expect(summarize()[1]).toEqual([1, null, 3]);
   actions.look(3_000_000);
   settle(harness);
-  actions.hand({ kind: 'crash', host: 'vashi' });
+  actions.intervene({ kind: 'crash', host: 'vashi' });
   settle(harness);
   expect(summarize().map(([number]) => number)).toEqual([3, 2, 1]);
 });
@@ -167,12 +167,12 @@ test('undo after a restart does not restore the previous run’s interventions',
   actions.play(false);
   settle(harness);
   const kinds = () => harness.state().run.interventions.map(({ kind }) => kind);
-  actions.hand({ kind: 'pause', host: 'bkc' });
+  actions.intervene({ kind: 'pause', host: 'bkc' });
   settle(harness);
   actions.startAgain();
   settle(harness);
   actions.play(false);
-  actions.hand({ kind: 'crash', host: 'bkc' });
+  actions.intervene({ kind: 'crash', host: 'bkc' });
   settle(harness);
   expect(kinds()).toEqual(['crash']);
   actions.undo();
@@ -218,9 +218,9 @@ test('comparing two branches reports each payment’s outcome in both at the pla
   harness.until((state) => state.mode === 'cp');
   settle(harness);
   const ap = branchesOf(harness.state()).find(({ run }) => run.mode === 'ap')!;
-  actions.travel({ kind: 'compare', branch: ap.branches[0]! });
-  harness.until((state) => state.travels?.comparison != null);
-  const { comparison } = harness.state().travels!;
+  actions.requestTimeline({ kind: 'compare', branch: ap.branches[0]! });
+  harness.until((state) => state.timelineResults?.comparison != null);
+  const { comparison } = harness.state().timelineResults!;
   expect(comparison?.time).toBe(harness.state().playhead);
   expect(comparison?.operations.map(({ fates }) => fates)).toEqual([['unknown', 'ok']]);
   expect(comparison?.here.contradictions).toBe(0);
@@ -229,17 +229,17 @@ test('comparing two branches reports each payment’s outcome in both at the pla
   expect([comparison?.here.apart, comparison?.there.apart]).toEqual([false, true]);
   // The comparison follows the playhead.
   actions.look(harness.state().run.interventions[1]!.at - 1);
-  harness.until((state) => state.travels?.comparison?.time === state.playhead);
-  expect(harness.state().travels?.comparison?.operations).toEqual([]);
-  actions.travel({ kind: 'open', branch: ap.branches[0]! });
+  harness.until((state) => state.timelineResults?.comparison?.time === state.playhead);
+  expect(harness.state().timelineResults?.comparison?.operations).toEqual([]);
+  actions.requestTimeline({ kind: 'open', branch: ap.branches[0]! });
   settle(harness);
   actions.look(harness.state().frontier);
   settle(harness);
   actions.repairAll();
   settle(harness);
   const [, left] = branchesOf(harness.state());
-  actions.travel({ kind: 'compare', branch: left!.branches[0]! });
-  const apartHere = () => harness.state().travels?.comparison?.here.apart;
+  actions.requestTimeline({ kind: 'compare', branch: left!.branches[0]! });
+  const apartHere = () => harness.state().timelineResults?.comparison?.here.apart;
   harness.until(() => apartHere() === true);
   actions.play(true);
   harness.until(() => apartHere() === false);
@@ -249,7 +249,7 @@ test('moving an intervention earlier creates a branch', () => {
   const harness = partitionedRun();
   const { run, playhead } = harness.state();
   const act = run.interventions[0]!;
-  harness.app.actions.travel({ kind: 'shift', act, by: -200_000 });
+  harness.app.actions.requestTimeline({ kind: 'shift', act, by: -200_000 });
   settle(harness);
   const shifted = harness.state();
   expect(shifted.run.interventions).toEqual([
@@ -260,12 +260,14 @@ test('moving an intervention earlier creates a branch', () => {
   // Repeated moves share one branch and one undo step.
   for (const moved of [1, 2]) {
     const [on] = harness.state().run.interventions;
-    harness.app.actions.travel({ kind: 'shift', act: on!, by: -200_000 });
+    harness.app.actions.requestTimeline({ kind: 'shift', act: on!, by: -200_000 });
     settle(harness);
     expect(harness.state().run.interventions[0]!.at).toBe(act.at - 200_000 * (moved + 1));
     expect(branchesOf(harness.state()).length).toBe(2);
   }
-  expect(branchesOf(harness.state())[1]!.branches).toContain(harness.state().travels?.beside);
+  expect(branchesOf(harness.state())[1]!.branches).toContain(
+    harness.state().timelineResults?.beside,
+  );
   expect(branchesOf(harness.state())[1]!.run).toEqual(run);
   harness.app.actions.undo();
   settle(harness);
@@ -282,7 +284,7 @@ test('a later intervention from the original branch can be reapplied on the curr
   actions.cut(['airoli']);
   settle(harness);
   expect(harness.state().run.interventions).toHaveLength(2);
-  actions.travel({ kind: 'again', act: ravi! });
+  actions.requestTimeline({ kind: 'again', act: ravi! });
   settle(harness);
   const { interventions } = harness.state().run;
   expect(interventions).toEqual([cut, expect.objectContaining({ fibres: ['airoli'] }), ravi]);
@@ -313,7 +315,7 @@ function runWithTwoFaults(options: AppHarnessOptions = {}): AppHarness {
   harness.until(({ playhead }) => playhead > 2_000_000);
   actions.cut(ISLAND);
   harness.until(({ playhead }) => playhead > 4_000_000);
-  actions.hand({ kind: 'pause', host: 'vashi' });
+  actions.intervene({ kind: 'pause', host: 'vashi' });
   harness.until(({ playhead }) => playhead > 6_000_000);
   actions.play(false);
   settle(harness);
@@ -328,13 +330,13 @@ test('intervening in a run shared from an earlier time keeps the original as a b
   const harness = openAppHarness({ fragment: sender.app.actions.link({}).fragment });
   settle(harness);
   expect(harness.state()).toMatchObject({ playhead: 3_000_000, branches: [] });
-  harness.app.actions.hand({ kind: 'pause', host: 'bkc' });
+  harness.app.actions.intervene({ kind: 'pause', host: 'bkc' });
   settle(harness);
   const [here, there, ...more] = branchesOf(harness.state());
   expect(here?.run.interventions).toMatchObject([{ kind: 'cut' }, { kind: 'pause', host: 'bkc' }]);
   expect(there?.run.interventions).toEqual(sent.interventions);
   expect(more).toEqual([]);
-  harness.app.actions.travel({ kind: 'open', branch: there!.branches[0]! });
+  harness.app.actions.requestTimeline({ kind: 'open', branch: there!.branches[0]! });
   settle(harness);
   expect(harness.state().run).toEqual(sent);
 });
@@ -344,12 +346,12 @@ test('naming a branch while an intervention is pending loses no branch', () => {
   const { actions } = harness.app;
   actions.look(3_000_000);
   settle(harness);
-  actions.hand({ kind: 'pause', host: 'bkc' });
+  actions.intervene({ kind: 'pause', host: 'bkc' });
   settle(harness);
   actions.look(2_500_000);
   settle(harness);
-  actions.hand({ kind: 'pause', host: 'worli' });
-  actions.travel({ kind: 'name', branch: 1, name: 'First' });
+  actions.intervene({ kind: 'pause', host: 'worli' });
+  actions.requestTimeline({ kind: 'name', branch: 1, name: 'First' });
   settle(harness);
   const named = [
     { id: 1, name: 'First' },
@@ -359,7 +361,7 @@ test('naming a branch while an intervention is pending loses no branch', () => {
   // The next branch comes from the worker, which must have the name too.
   actions.look(2_200_000);
   settle(harness);
-  actions.hand({ kind: 'crash', host: 'worli' });
+  actions.intervene({ kind: 'crash', host: 'worli' });
   settle(harness);
   expect(harness.state().branches).toMatchObject([...named, { id: 3, name: null }]);
 });
@@ -368,8 +370,8 @@ test('moving an intervention while another is pending applies both', () => {
   const harness = runWithTwoFaults();
   const { actions } = harness.app;
   const act = harness.state().run.interventions[0]!;
-  actions.hand({ kind: 'crash', host: 'bkc' });
-  actions.travel({ kind: 'shift', act, by: -100_000 });
+  actions.intervene({ kind: 'crash', host: 'bkc' });
+  actions.requestTimeline({ kind: 'shift', act, by: -100_000 });
   settle(harness);
   expect(kindsOf(harness.state())).toEqual(['cut', 'pause', 'crash']);
   expect(harness.state().run.interventions[0]).toEqual({ ...act, at: act.at - 100_000 });
@@ -378,8 +380,8 @@ test('moving an intervention while another is pending applies both', () => {
 test('a step requested while an intervention is pending runs after it', () => {
   const harness = runWithTwoFaults();
   const { actions } = harness.app;
-  actions.hand({ kind: 'crash', host: 'bkc' });
-  actions.travel({ kind: 'step', by: 'fault', direction: -1 });
+  actions.intervene({ kind: 'crash', host: 'bkc' });
+  actions.requestTimeline({ kind: 'step', by: 'fault', direction: -1 });
   settle(harness);
   const { playhead, run } = harness.state();
   expect(kindsOf(harness.state())).toEqual(['cut', 'pause', 'crash']);
@@ -417,7 +419,7 @@ test.each<[string, (harness: AppHarness) => void, (state: State) => void]>([
   ],
   [
     'a hand',
-    ({ app }) => app.actions.hand({ kind: 'crash', host: 'bkc' }),
+    ({ app }) => app.actions.intervene({ kind: 'crash', host: 'bkc' }),
     (state) => {
       expect(kindsOf(state)).toEqual(['crash']);
       expect(state.playhead).toBe(state.run.interventions[0]?.at);
@@ -434,11 +436,11 @@ test.each<[string, (harness: AppHarness) => void, (state: State) => void]>([
   actions.play(false);
   harness.until(({ scenario, replaying }) => scenario.timeline.length > 0 && replaying === null);
   for (let i = 0; i < 1500; i++) harness.frame();
-  actions.travel({ kind: 'step', by: 'fault', direction: 1 });
+  actions.requestTimeline({ kind: 'step', by: 'fault', direction: 1 });
   for (let i = 0; i < 3; i++) harness.frame();
-  expect(harness.state().travels?.stepped ?? null).toBe(null);
+  expect(harness.state().timelineResults?.stepped ?? null).toBe(null);
   interrupt(harness);
   for (let i = 0; i < 1500; i++) harness.frame();
   expectInterrupted(harness.state());
-  expect(harness.state().travels?.stepped ?? null).toBe(null);
+  expect(harness.state().timelineResults?.stepped ?? null).toBe(null);
 });

@@ -39,7 +39,7 @@ describe('a fresh playground', () => {
 
   it('adds no traffic to the opening or to a scenario with scripted clients', () => {
     const { app, state, until } = openAppHarness({ traffic: true });
-    until(({ beat }) => beat === 'agree');
+    until(({ openingStep }) => openingStep === 'agree');
     expect(state().run.settings).toEqual([]);
     app.actions.openStage('mumbai-island-cut');
     until(({ scenario }) => scenario.name === 'mumbai-island-cut');

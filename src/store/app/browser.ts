@@ -38,7 +38,7 @@ export function createBrowserApp(): App {
   const { search } = window.location;
   const embedded = new URLSearchParams(search).has('embed');
   const app: App = createApp({
-    openLine: openWorker,
+    openChannel: openWorker,
     storage: browserStorage('localStorage'),
     tab: browserStorage('sessionStorage'),
     everyFrame,

@@ -32,12 +32,12 @@ import type {
   State,
   Switched,
 } from '../state/state.ts';
-import { lazyTravel } from './lazy-travel.ts';
+import { lazyTimeline } from './lazy-timeline.ts';
 import { chooseTraffic } from './traffic-choice.ts';
 import type { LazyFeatures } from './lazy-features.ts';
 
 const SAVE_EVERY_MS = 3000;
-const IN_ADDRESS = ['run', 'lanes', 'playing', 'lesson'] as const;
+const IN_ADDRESS = ['run', 'comparedRuns', 'playing', 'lesson'] as const;
 
 /** The app's object graph. Actions and the frame tick are its only entry points. */
 class Application implements App {
@@ -76,7 +76,7 @@ class Application implements App {
     this.store = createStore<State>(() => firstState(autosave, ports));
     const reports = {
       onRefusal: (refusal: InterventionRefusal): void => this.interventions.refused(refusal),
-      onActed: (): void => this.interventions.acted(),
+      onIntervened: (): void => this.interventions.applied(),
       onLoad: (): void => {
         this.begun = true;
         this.interventions.forget();
@@ -86,7 +86,7 @@ class Application implements App {
         this.director.leave();
       },
     };
-    this.session = new RunSession(this.store, ports.openLine, reports, freshCheckpoint());
+    this.session = new RunSession(this.store, ports.openChannel, reports, freshCheckpoint());
     // Restore the playback speed only on a reload; a new visit starts with Auto.
     if (ports.reloaded === true && saved.speed) this.session.setSpeed(saved.speed);
     this.features = new FeatureLoader(ports.workshop, () =>
@@ -126,7 +126,7 @@ class Application implements App {
 
   readonly frame: App['frame'] = () => this.session.frame;
   readonly onFrame: App['onFrame'] = (listener) => this.session.onFrame(listener);
-  readonly lanes: App['lanes'] = () => this.comparisons?.apps ?? [];
+  readonly comparedApps: App['comparedApps'] = () => this.comparisons?.apps ?? [];
 
   readonly start = (): void => {
     const fragment = this.ports.address.read();
@@ -187,11 +187,11 @@ class Application implements App {
     this.linkRestore.check();
     this.replays.tick(elapsedMs);
     this.idle.tick(elapsedMs);
-    if (this.state.beat === 'end') this.openingSeen = true;
+    if (this.state.openingStep === 'end') this.openingSeen = true;
     this.sinceSaveMs += elapsedMs;
     // When paused, wait for the hash before saving, so that the URL matches the link that opened it.
-    const told = this.unsaved && (this.state.playing || this.session.settled);
-    if (told || this.sinceSaveMs >= SAVE_EVERY_MS) this.save();
+    const isDue = this.unsaved && (this.state.playing || this.session.settled);
+    if (isDue || this.sinceSaveMs >= SAVE_EVERY_MS) this.save();
   };
 
   private get state(): State {
@@ -305,7 +305,7 @@ class Application implements App {
   private compare({ ComparisonRuns, isRunnable }: LazyFeatures, wanted: readonly Switched[]): void {
     this.comparisons ??= new ComparisonRuns({
       page: this,
-      openLine: this.ports.openLine,
+      openChannel: this.ports.openChannel,
       playhead: () => this.session.playhead,
       adopt: (interventions, playhead) => this.session.adopt(interventions, playhead),
       runs: isRunnable,
@@ -326,7 +326,7 @@ class Application implements App {
       cut: (fibres, where) => this.interventions.cut(fibres, where),
       heal: (fibres) => this.interventions.heal(fibres),
       repairAll: () => this.interventions.repairAll(),
-      hand: (intervention) => this.interventions.act(intervention),
+      intervene: (intervention) => this.interventions.intervene(intervention),
       pay: (client, amount) => this.interventions.pay(client, amount),
       change: (client, change) => this.interventions.change(client, change),
       check: (client) => this.interventions.check(client),
@@ -354,14 +354,14 @@ class Application implements App {
       setTraffic: (level) => chooseTraffic(level, this.state.run, this.replays, this.ports.tab),
       play: (playing) => {
         // The opening resumes from its own position, never from a past moment being viewed.
-        const told = playing && this.director.playing;
-        if (!told || !leaveMoment(this.store, this.session)) this.patch({ playing });
+        const resumesOpening = playing && this.director.playing;
+        if (!resumesOpening || !leaveMoment(this.store, this.session)) this.patch({ playing });
       },
       step: (direction) => {
         if (!this.director.playing) stepBy(this.store, this.session, direction);
       },
       look: (time) => this.session.look(time),
-      travel: lazyTravel(this.store, this.session, this.replays),
+      requestTimeline: lazyTimeline(this.store, this.session, this.replays),
       leaveMoment: () => leaveMoment(this.store, this.session),
       inspect: (inspected) => this.patch({ panel: 'inspector', inspected }),
       setSpeed: (factor) => this.session.setSpeed(factor),
@@ -375,7 +375,7 @@ class Application implements App {
       openPanel: (panel, operations) => {
         const show = (): void => this.patch({ panel, listed: operations ?? [] });
         // Clear an intervention's notice, which would cover the panel. Undo remains in the toolbar.
-        if (panel !== null && this.state.notice?.hand) this.patch({ notice: null });
+        if (panel !== null && this.state.notice?.intervention) this.patch({ notice: null });
         if (panel === 'share') this.features.with(show);
         else show();
       },

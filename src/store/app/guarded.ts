@@ -6,7 +6,7 @@ export const CHANGING: ReadonlySet<string> = new Set<keyof Actions>([
   'cut',
   'heal',
   'repairAll',
-  'hand',
+  'intervene',
   'pay',
   'change',
   'check',

@@ -7,7 +7,7 @@ export const IDLE_PAUSE_MS = 180_000;
 
 /** Actions that the app also calls automatically, so they do not count as user activity. */
 const AUTOMATIC: ReadonlySet<string> = new Set<keyof Actions>([
-  'travel',
+  'requestTimeline',
   'dismissNotice',
   'reread',
   'link',
@@ -42,10 +42,10 @@ export class IdlePause {
   }
 
   tick(elapsedMs: number): void {
-    const { playing, beat, lesson, led } = this.store.getState();
+    const { playing, openingStep, lesson, led } = this.store.getState();
     if (this.paused && playing) this.resume();
     // The opening and lessons stop by themselves, and a presenter may talk for longer than this.
-    const unattended = playing && beat === null && lesson === null && !led;
+    const unattended = playing && openingStep === null && lesson === null && !led;
     this.idleMs = unattended ? this.idleMs + elapsedMs : 0;
     if (this.idleMs < IDLE_PAUSE_MS) return;
     this.paused = true;

@@ -52,7 +52,7 @@ export class InterventionController {
     if (
       nothing &&
       pending &&
-      this.parts.beside()?.tries(pending.hand, () => this.reportRefusal(refusal)) === true
+      this.parts.beside()?.tries(pending.intervention, () => this.reportRefusal(refusal)) === true
     )
       return;
     this.reportRefusal(refusal);
@@ -61,14 +61,14 @@ export class InterventionController {
   private reportRefusal(refusal: InterventionRefusal): void {
     const { pending } = this;
     this.pending = null;
-    if (refusal.kind === 'changes-nothing' && pending?.hand === null)
+    if (refusal.kind === 'changes-nothing' && pending?.intervention === null)
       this.parts.session.say({ key: 'nothingBroken', parameters: this.storm() });
     else if (refusal.kind === 'changes-nothing')
-      this.parts.session.say(nothingNotice(pending?.hand ?? null));
+      this.parts.session.say(nothingNotice(pending?.intervention ?? null));
     else this.parts.session.say({ key: refusal.kind, parameters: {} });
   }
 
-  acted(): void {
+  applied(): void {
     const { pending } = this;
     this.pending = null;
     // A new intervention clears the redo stack.
@@ -76,7 +76,7 @@ export class InterventionController {
     if (pending && changes.undone.length > 0) this.patch({ changes: { ...changes, undone: [] } });
     if (!pending) return;
     // Playback was paused only by seeking back; resume it so that the replicas can reconnect.
-    if (pending.inPast && (pending.hand === null || pending.hand.kind === 'heal'))
+    if (pending.inPast && (pending.intervention === null || pending.intervention.kind === 'heal'))
       this.patch({ playing: true });
     const { run, scenario } = this.state;
     const storm = this.storm();
@@ -104,7 +104,7 @@ export class InterventionController {
     if (key !== undefined) this.invoke(client, { kind: 'check', key });
   }
 
-  act(intervention: UntimedIntervention): void {
+  intervene(intervention: UntimedIntervention): void {
     if (this.parts.director.playing) return;
     // Interventions made while the worker is busy are queued below, so none is lost.
     if (this.parts.session.over) {
@@ -112,12 +112,12 @@ export class InterventionController {
       return;
     }
     if (this.parts.replays.busy) {
-      this.parts.replays.later(() => this.act(intervention));
+      this.parts.replays.later(() => this.intervene(intervention));
       return;
     }
     // Clear the old notice, whose Undo would now target this intervention, and the shared-link banner.
     this.patch({ notice: null, sent: null });
-    if (this.parts.session.act([intervention])) this.pending = this.pendingOf(intervention);
+    if (this.parts.session.intervene([intervention])) this.pending = this.pendingOf(intervention);
   }
 
   private invoke(client: string, act: (UntimedIntervention & { kind: 'invoke' })['act']): void {
@@ -128,7 +128,7 @@ export class InterventionController {
       this.parts.session.say({ key: 'busy', parameters: { client, systems } });
       return;
     }
-    this.act({ kind: 'invoke', client, act });
+    this.intervene({ kind: 'invoke', client, act });
     // Resume playback, or the request would never complete.
     this.patch({ playing: true });
   }
@@ -146,12 +146,12 @@ export class InterventionController {
       this.parts.director.event({ kind: 'cut', fibres, ...at });
       return;
     }
-    this.act({ kind: 'cut', fibres: [...fibres], ...at });
+    this.intervene({ kind: 'cut', fibres: [...fibres], ...at });
   }
 
   heal(fibres: readonly string[]): void {
     if (this.parts.director.playing) this.parts.director.event({ kind: 'repair' });
-    else if (fibres.length > 0) this.act({ kind: 'heal', fibres: [...fibres] });
+    else if (fibres.length > 0) this.intervene({ kind: 'heal', fibres: [...fibres] });
   }
 
   /** Repairs all faults as a single undo step. */
@@ -169,12 +169,12 @@ export class InterventionController {
       return;
     }
     this.patch({ notice: null });
-    if (this.parts.session.mend()) this.pending = this.pendingOf(null);
+    if (this.parts.session.repairAll()) this.pending = this.pendingOf(null);
   }
 
   private pendingOf(intervention: UntimedIntervention | null): SubmittedIntervention {
     const { slice, playhead, frontier } = this.state;
-    return { hand: intervention, cuts: Object.keys(slice.cuts), inPast: playhead < frontier };
+    return { intervention, cuts: Object.keys(slice.cuts), inPast: playhead < frontier };
   }
 
   /** Notice parameter: whether a storm is active. Storms end by themselves and cannot be repaired. */
@@ -184,7 +184,7 @@ export class InterventionController {
 
   undo(): void {
     // No undo behind the end card, which has no text for it, except in presenter mode.
-    if (this.state.beat === 'end' && !this.state.led) return;
+    if (this.state.openingStep === 'end' && !this.state.led) return;
     const { director, session, replays } = this.parts;
     if (director.playing) director.event({ kind: 'undo' });
     // Queue the undo while busy, unless a new run is loading: that is cancelled at once.

@@ -27,6 +27,6 @@ export function playgroundOpener(
     if (map !== shown) openStage(map, shown === null ? {} : carriedFrom(state));
     // Keep a panel that the user opened in the meantime.
     actions.openPanel(state.panel === panelAtPress ? null : state.panel);
-    if (state.lanes.length > 0) actions.compare([]);
+    if (state.comparedRuns.length > 0) actions.compare([]);
   };
 }

@@ -8,7 +8,7 @@ import type { State } from '../state/state.ts';
 import type { LazyFeatures } from './lazy-features.ts';
 
 export interface AppPorts {
-  readonly openLine: OpenChannel;
+  readonly openChannel: OpenChannel;
   /** Storage shared by all tabs. */
   readonly storage: Storage;
   /** Per-tab storage that survives a reload. */

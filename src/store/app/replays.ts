@@ -88,7 +88,7 @@ export class Replays {
     }
     this.soon(({ switched }) => {
       const { run, parked, scenario } = this.state;
-      if (session.acting) this.later(() => this.setMode(mode));
+      if (session.intervening) this.later(() => this.setMode(mode));
       else if (mode !== currentMode(this.state))
         this.replay('rule', switched(run, mode, parked, scenario.shown), mode);
     });
@@ -119,7 +119,7 @@ export class Replays {
     options: Partial<LoadOptions> = {},
   ): void {
     const { store, session } = this.ports;
-    const keep = options.keep !== false && session.tape !== null;
+    const keep = options.keep !== false && session.checkpoint !== null;
     const after = { run, parked, playhead, frontier: options.frontier ?? playhead, undone: [] };
     const done = keep
       ? [
@@ -132,10 +132,10 @@ export class Replays {
   }
 
   private version(): RunVersion {
-    const { playhead, tape } = this.ports.session;
+    const { playhead, checkpoint } = this.ports.session;
     const { run, parked } = this.state;
-    const frontier = Math.max(playhead, tape?.frontier ?? 0);
-    return { run, parked, playhead, frontier, undone: tape?.undone ?? [] };
+    const frontier = Math.max(playhead, checkpoint?.frontier ?? 0);
+    return { run, parked, playhead, frontier, undone: checkpoint?.undone ?? [] };
   }
 
   /** Changes settings. Waits for an in-flight intervention but not for a replay, since changes can come faster. */
@@ -143,7 +143,7 @@ export class Replays {
     const { director, session } = this.ports;
     if (director.playing) return;
     this.soon(({ tuned, isRunnable }) => {
-      if (session.acting) {
+      if (session.intervening) {
         this.later(() => this.tune(changes, mode, rewind));
         return;
       }
@@ -207,7 +207,7 @@ export class Replays {
   }
 
   startAgain(): void {
-    const { run, parked, beat, lock } = this.state;
+    const { run, parked, openingStep, lock } = this.state;
     const { store, session } = this.ports;
     // Any notice about an intervention no longer applies.
     store.setState({ notice: null });
@@ -217,7 +217,7 @@ export class Replays {
       store.setState({ playing: true });
       return;
     }
-    if (beat !== null) this.ports.director.start(run.seed);
+    if (openingStep !== null) this.ports.director.start(run.seed);
     else this.show('start', { run: { ...run, interventions: [] }, parked }, CURTAIN);
   }
 

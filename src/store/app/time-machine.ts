@@ -68,8 +68,8 @@ export class TimeMachine {
       // Seeking or resuming playback cancels pending steps.
       const leaves = (moved && parts.session.busy) || (now.playing && !before.playing);
       if (leaves) this.cancelSteps();
-      if (moved && now.travels?.stepped?.at === null) this.patch({ stepped: null });
-      if (now.travels?.beside == null) return;
+      if (moved && now.timelineResults?.stepped?.at === null) this.patch({ stepped: null });
+      if (now.timelineResults?.beside == null) return;
       // End the comparison when its panel closes, except for the share panel, which returns to it.
       if (now.panel === before.panel || now.panel === 'time' || now.panel === 'share')
         this.compare(now);
@@ -80,7 +80,7 @@ export class TimeMachine {
   go(trip: TimelineRequest): void {
     const { session, replays } = this.parts;
     // Wait for the in-flight intervention, or it, its branch or this step would be lost.
-    if (session.acting && WAITS_FOR_INTERVENTION.has(trip.kind)) {
+    if (session.intervening && WAITS_FOR_INTERVENTION.has(trip.kind)) {
       replays.later(() => this.go(trip));
       return;
     }
@@ -121,8 +121,10 @@ export class TimeMachine {
     return this.parts.store.getState();
   }
 
-  private patch(travels: Partial<TimelineResults>): void {
-    this.parts.store.setState({ travels: { ...(this.state.travels ?? NOTHING), ...travels } });
+  private patch(results: Partial<TimelineResults>): void {
+    this.parts.store.setState({
+      timelineResults: { ...(this.state.timelineResults ?? NOTHING), ...results },
+    });
   }
 
   private branch(id: number): Branch | undefined {
@@ -135,9 +137,9 @@ export class TimeMachine {
     this.comparedAt = -1;
     this.marked = -1;
     this.wanted.forget();
-    const { travels } = this.state;
-    const readings = isSameSystem ? (travels?.readings ?? null) : null;
-    if (travels) this.patch({ marks: null, stepped: null, comparison: null, readings });
+    const { timelineResults } = this.state;
+    const readings = isSameSystem ? (timelineResults?.readings ?? null) : null;
+    if (timelineResults) this.patch({ marks: null, stepped: null, comparison: null, readings });
   }
 
   private onFound(found: RunQueryResult): void {
@@ -153,7 +155,7 @@ export class TimeMachine {
         this.patch({ readings: found.values, cases: found.cases });
         return;
       case 'differ':
-        if (found.branch === this.state.travels?.beside) this.patch({ comparison: found });
+        if (found.branch === this.state.timelineResults?.beside) this.patch({ comparison: found });
         return;
       case 'failed':
         this.steps = [];
@@ -175,7 +177,7 @@ export class TimeMachine {
     // Clear the metrics during a seek, or they would appear to belong to the new time.
     if (state.replaying !== null) {
       this.wanted.forget();
-      if (this.state.travels?.readings) this.patch({ readings: null });
+      if (this.state.timelineResults?.readings) this.patch({ readings: null });
       return;
     }
     const study = this.wanted.due(state);
@@ -197,7 +199,7 @@ export class TimeMachine {
 
   private onStepResult({ question, ...stepped }: Stepped & { readonly question: number }): void {
     // An intervention applies at the displayed time, so do not step away from it.
-    if (this.parts.session.acting) this.cancelSteps();
+    if (this.parts.session.intervening) this.cancelSteps();
     if (question !== this.asked) return;
     const waiting = this.steps.slice(1);
     this.steps = [];
@@ -227,18 +229,18 @@ export class TimeMachine {
     const branchNode = branchTree(run, frontier, branches).find((one) =>
       id === null ? one.onScreen : one.branches.includes(id),
     );
-    if (!branchNode || !session.tape) return;
+    if (!branchNode || !session.checkpoint) return;
     // Only saved branches have names, so save the current run first if it is not one yet.
     const isNew = branchNode.branches.length === 0;
-    const saved = isNew ? saveBranch(session.tape, session.playhead) : branches;
+    const saved = isNew ? saveBranch(session.checkpoint, session.playhead) : branches;
     const named = isNew ? [saved.at(-1)!.id] : branchNode.branches;
     const name = given === '' ? null : given;
     session.keepBranches(saved.map((one) => (named.includes(one.id) ? { ...one, name } : one)));
   }
 
   /** Compares the run with the selected branch at the playhead, throttled while playing. */
-  private compare({ travels, playhead, playing, speed }: State): void {
-    const branch = travels && this.branch(travels.beside ?? 0);
+  private compare({ timelineResults, playhead, playing, speed }: State): void {
+    const branch = timelineResults && this.branch(timelineResults.beside ?? 0);
     const moved = Math.abs(playhead - this.comparedAt);
     const pause = playing ? WHILE_PLAYING * Math.min(1, speed.factor) : 0;
     if (!branch || moved === 0 || moved < pause) return;

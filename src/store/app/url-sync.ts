@@ -34,7 +34,7 @@ export function addressPort(app: () => App, embedded: boolean): AppPorts['addres
     },
     turn: () => {
       app().save();
-      const opening = app().store.getState().beat !== null;
+      const opening = app().store.getState().openingStep !== null;
       // Add no entry for a run too large for a link, which could not be restored.
       if (!embedded && (opening || fragmentNow() !== '')) pushRunEntry(urlOf(null), opening);
     },

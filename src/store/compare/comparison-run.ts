@@ -9,7 +9,7 @@ import type { Micros, Run } from '../../engine/index.ts';
 import type { OpenChannel } from '../../worker/client/channel.ts';
 import { mainService } from '../../worker/shared/groups.ts';
 import type {
-  Acted,
+  InterventionResult,
   UntimedIntervention,
   Outlook,
   RunCheckpoint,
@@ -54,7 +54,7 @@ function ownOf(state: State): Own {
 export interface ComparisonRunPorts {
   /** The main application. */
   readonly page: App;
-  readonly openLine: OpenChannel;
+  readonly openChannel: OpenChannel;
   readonly playhead: () => Micros;
   readonly actionsOf: (compared: ComparisonRun) => Actions;
 }
@@ -75,7 +75,7 @@ export class ComparisonRun implements App {
   /** True if the run crashed. It then does nothing until it is replaced. */
   failed = false;
   /** Callback for the result of the pending intervention. */
-  private answer: ((tape: RunCheckpoint | null) => void) | null = null;
+  private answer: ((checkpoint: RunCheckpoint | null) => void) | null = null;
 
   constructor(ports: ComparisonRunPorts, { run, parked }: Switched) {
     const { page } = ports;
@@ -91,7 +91,7 @@ export class ComparisonRun implements App {
       parked,
     }));
     this.actions = ports.actionsOf(this);
-    this.view = new RunView(ports.openLine, {
+    this.view = new RunView(ports.openChannel, {
       onLoaded: (scenario) => this.view.hear({ scenario, mode: mainService(scenario).mode }),
       onFrame: (frame, ended) => {
         this.shownAt = frame.time;
@@ -108,7 +108,7 @@ export class ComparisonRun implements App {
         this.measured = { readings: found.values, cases: found.cases };
         this.publish();
       },
-      onActed: (acted) => this.hearActed(acted),
+      onIntervened: (result) => this.hearIntervened(result),
       onReplaced: () => this.onWorkerReplaced(),
       onRunFailed: (detail) => this.fail('runFailed', detail),
       onTrouble: (key, detail) => this.fail(key, detail),
@@ -135,11 +135,11 @@ export class ComparisonRun implements App {
 
   readonly frame: App['frame'] = () => this.view.frames.latest;
   readonly onFrame: App['onFrame'] = (listener) => this.view.frames.on(listener);
-  readonly lanes: App['lanes'] = () => [];
+  readonly comparedApps: App['comparedApps'] = () => [];
 
   /** True if the run has not reached the playhead or has pending interventions. */
   get behind(): boolean {
-    return !this.failed && (this.shownAt !== this.ports.playhead() || this.view.client.acting);
+    return !this.failed && (this.shownAt !== this.ports.playhead() || this.view.client.intervening);
   }
 
   /** True while an intervention tried on this run awaits its result. */
@@ -150,10 +150,10 @@ export class ComparisonRun implements App {
   /** Replaces the run at the same playhead. If only interventions differ, replays from the first difference. */
   show({ run, parked }: Switched): void {
     this.answer = null;
-    const { tape } = this.view.client;
+    const { checkpoint } = this.view.client;
     const playhead = this.ports.playhead();
     this.invalidate();
-    if (tape && !this.failed && isSameExceptInterventions(tape.run, run)) {
+    if (checkpoint && !this.failed && isSameExceptInterventions(checkpoint.run, run)) {
       this.view.client.adopt(playhead, run.interventions);
       this.store.setState({ run, parked, trouble: null });
     } else {
@@ -177,7 +177,7 @@ export class ComparisonRun implements App {
       reached: 0,
       replayed: null,
       trouble: null,
-      travels: null,
+      timelineResults: null,
     };
   }
 
@@ -185,14 +185,14 @@ export class ComparisonRun implements App {
    * Applies an intervention, or repairs all faults if it is null. `onResult` gets the new checkpoint, or null if
    * nothing changed.
    */
-  act(
+  intervene(
     intervention: UntimedIntervention | null,
-    onResult: (tape: RunCheckpoint | null) => void,
+    onResult: (checkpoint: RunCheckpoint | null) => void,
   ): void {
     const playhead = this.ports.playhead();
     this.answer = onResult;
-    if (intervention) this.view.client.act(playhead, [intervention]);
-    else this.view.client.revise('mend', playhead);
+    if (intervention) this.view.client.intervene(playhead, [intervention]);
+    else this.view.client.revise('repair-all', playhead);
   }
 
   /** The worker was replaced, so replay up to the playhead. */
@@ -200,8 +200,9 @@ export class ComparisonRun implements App {
     this.shownAt = -1;
     this.answer = null;
     // The checkpoint lacks any change that the old worker had not acknowledged, so reload the run.
-    const { tape } = this.view.client;
-    if (tape && !isSameRun(tape.run, this.run)) this.view.client.load(this.checkpointOf(this.run));
+    const { checkpoint } = this.view.client;
+    if (checkpoint && !isSameRun(checkpoint.run, this.run))
+      this.view.client.load(this.checkpointOf(this.run));
     this.ports.page.store.setState({ notice: { key: 'workerReplaced', parameters: {} } });
   }
 
@@ -230,13 +231,13 @@ export class ComparisonRun implements App {
     // True unless the user is viewing an earlier moment and has not yet returned.
     const back = page.cameFrom === null || page.playhead >= page.cameFrom;
     const replaying = seekMs < SLOW_SEEK_MS ? null : 'slow';
-    const blank = view.way !== null && before.replaying === 'blank';
+    const blank = view.seek !== null && before.replaying === 'blank';
     store.setState({
       ...page,
       ...before,
       ...held,
       ...view.takeNews(),
-      travels: page.travels && { ...page.travels, ...this.measured },
+      timelineResults: page.timelineResults && { ...page.timelineResults, ...this.measured },
       moment: back ? null : before.moment,
       reached: view.reached,
       replaying: blank ? 'blank' : replaying,
@@ -257,18 +258,18 @@ export class ComparisonRun implements App {
     this.view.forget();
   }
 
-  private hearActed({ refusal, tape }: Acted): void {
+  private hearIntervened({ refusal, checkpoint }: InterventionResult): void {
     if (!refusal) {
       this.invalidate();
-      this.store.setState({ run: tape.run });
+      this.store.setState({ run: checkpoint.run });
     }
-    this.resolveAnswer(refusal ? null : tape);
+    this.resolveAnswer(refusal ? null : checkpoint);
   }
 
-  private resolveAnswer(tape: RunCheckpoint | null): void {
+  private resolveAnswer(checkpoint: RunCheckpoint | null): void {
     const { answer } = this;
     this.answer = null;
-    answer?.(tape);
+    answer?.(checkpoint);
   }
 
   private fail(key: string, detail: string): void {

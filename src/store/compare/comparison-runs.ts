@@ -18,7 +18,7 @@ import { switched, tuned } from '../run/tuning.ts';
 
 export interface ComparisonRunsPorts {
   readonly page: App;
-  readonly openLine: OpenChannel;
+  readonly openChannel: OpenChannel;
   readonly playhead: () => Micros;
   /** Applies interventions made in a compared run to the main run. */
   readonly adopt: (interventions: Run['interventions'], playhead: Micros) => void;
@@ -32,25 +32,25 @@ const earliest = (a: Micros | null, b: Micros | null): Micros | null =>
 /** Combines two outlooks so that auto speed follows the run with the most to show. */
 export const combineOutlooks = (a: Outlook, b: Outlook): Outlook => ({
   until: Math.min(a.until, b.until),
-  handOpen: a.handOpen || b.handOpen,
-  handMoves: a.handMoves || b.handMoves,
+  userOperationOpen: a.userOperationOpen || b.userOperationOpen,
+  userMessageInFlight: a.userMessageInFlight || b.userMessageInFlight,
   nextMoment: earliest(a.nextMoment, b.nextMoment),
-  nextHand: earliest(a.nextHand, b.nextHand),
+  nextUserMoment: earliest(a.nextUserMoment, b.nextUserMoment),
 });
 
 export class ComparisonRuns {
   private readonly ports: ComparisonRunsPorts;
-  private lanes: readonly ComparisonRun[] = [];
+  private compared: readonly ComparisonRun[] = [];
 
   constructor(ports: ComparisonRunsPorts) {
     this.ports = ports;
     ports.page.store.subscribe((now, before) => {
-      if (this.lanes.length > 0) this.onPageChange(now, before);
+      if (this.compared.length > 0) this.onPageChange(now, before);
     });
   }
 
   get apps(): readonly App[] {
-    return this.lanes;
+    return this.compared;
   }
 
   /** Sets the compared runs. Ignores runs whose scenario differs from the main run's. */
@@ -58,13 +58,13 @@ export class ComparisonRuns {
     const { page } = this.ports;
     const here = page.store.getState();
     const { engineRevision } = here.run;
-    const wanted = (here.beat === null ? systems : [])
+    const wanted = (here.openingStep === null ? systems : [])
       .filter(({ run }) => hasSameScenario(run, here.run))
       .slice(0, COMPARED_MAX)
       .map(({ run, parked }) => ({ run: { ...run, engineRevision }, parked }));
-    const before = this.lanes;
+    const before = this.compared;
     for (const compared of before.slice(wanted.length)) compared.stop();
-    this.lanes = wanted.map((system, i) => {
+    this.compared = wanted.map((system, i) => {
       const known = before[i];
       if (known && !isSameRun(known.run, system.run)) known.show(system);
       return known ?? this.open(system);
@@ -75,9 +75,9 @@ export class ComparisonRuns {
   /** Constraints that the compared runs put on the playhead. */
   limits(): Partial<Limits> {
     return {
-      behind: this.lanes.some((compared) => compared.behind),
+      behind: this.compared.some((compared) => compared.behind),
       ahead: (own) =>
-        this.lanes.reduce(
+        this.compared.reduce(
           (all, { outlook }) => (outlook ? combineOutlooks(all, outlook) : all),
           own,
         ),
@@ -86,7 +86,7 @@ export class ComparisonRuns {
 
   /** Call once per animation frame, after the main run has moved the playhead. */
   tick(elapsedMs: number): void {
-    for (const compared of this.lanes) compared.tick(elapsedMs);
+    for (const compared of this.compared) compared.tick(elapsedMs);
   }
 
   /**
@@ -94,19 +94,19 @@ export class ComparisonRuns {
    * in all of them. Ignores crashed runs. Empty if nothing is compared.
    */
   waits(client: string): string {
-    if (this.lanes.length === 0) return '';
+    if (this.compared.length === 0) return '';
     const isOpen = ({ store }: App): boolean =>
       store.getState().slice.phones.some((phone) => phone.client === client && isWaiting(phone));
     const systems = [
       this.ports.page,
-      ...this.lanes.map((compared) => (compared.failed ? null : compared)),
+      ...this.compared.map((compared) => (compared.failed ? null : compared)),
     ];
     return systems.flatMap((app, index) => (app && isOpen(app) ? [index + 1] : [])).join(' ');
   }
 
   /** True while an intervention is being tried on a compared run. */
   get trying(): boolean {
-    return this.lanes.some((compared) => compared.asked);
+    return this.compared.some((compared) => compared.asked);
   }
 
   /**
@@ -114,14 +114,14 @@ export class ComparisonRuns {
    * all; otherwise calls `otherwise`. Returns false if it was not tried.
    */
   tries(intervention: UntimedIntervention | null, otherwise: () => void): boolean {
-    if (this.lanes.length === 0 || intervention?.kind === 'invoke') return false;
+    if (this.compared.length === 0 || intervention?.kind === 'invoke') return false;
     this.ask(0, intervention, otherwise);
     return true;
   }
 
   close(): void {
-    for (const compared of this.lanes) compared.stop();
-    this.lanes = [];
+    for (const compared of this.compared) compared.stop();
+    this.compared = [];
   }
 
   private ask(
@@ -129,7 +129,7 @@ export class ComparisonRuns {
     intervention: UntimedIntervention | null,
     otherwise: () => void,
   ): void {
-    const compared = this.lanes[index];
+    const compared = this.compared[index];
     if (!compared) {
       otherwise();
       return;
@@ -139,40 +139,40 @@ export class ComparisonRuns {
       return;
     }
     const before = compared.run.interventions;
-    compared.act(intervention, (tape) => {
-      if (!tape) {
+    compared.intervene(intervention, (checkpoint) => {
+      if (!checkpoint) {
         this.ask(index + 1, intervention, otherwise);
         return;
       }
       const { run } = this.ports.page.store.getState();
-      const { playhead } = tape;
+      const { playhead } = checkpoint;
       this.publishRuns();
       this.ports.adopt(
-        syncInterventions(run.interventions, before, tape.run.interventions),
+        syncInterventions(run.interventions, before, checkpoint.run.interventions),
         playhead,
       );
     });
   }
 
   private open(beginning: Switched): ComparisonRun {
-    const { page, openLine, playhead } = this.ports;
+    const { page, openChannel, playhead } = this.ports;
     return new ComparisonRun(
-      { page, openLine, playhead, actionsOf: (compared) => this.actionsOf(compared) },
+      { page, openChannel, playhead, actionsOf: (compared) => this.actionsOf(compared) },
       beginning,
     );
   }
 
   private publishRuns(): void {
-    this.ports.page.store.setState({ lanes: this.lanes.map((compared) => compared.run) });
+    this.ports.page.store.setState({ comparedRuns: this.compared.map((compared) => compared.run) });
   }
 
   private onPageChange(now: State, before: State): void {
-    if (now.beat !== null || !hasSameScenario(now.run, before.run)) {
+    if (now.openingStep !== null || !hasSameScenario(now.run, before.run)) {
       this.show([]);
       return;
     }
     if (now.run !== before.run) this.follow(before.run, now.run);
-    for (const compared of this.lanes) {
+    for (const compared of this.compared) {
       // Only one panel is open at a time across all runs.
       if (now.panel !== null && now.panel !== before.panel)
         compared.store.setState({ panel: null });
@@ -182,7 +182,7 @@ export class ComparisonRuns {
 
   private follow(before: Run, now: Run): void {
     let changed = false;
-    for (const compared of this.lanes) {
+    for (const compared of this.compared) {
       const { run, parked } = compared.store.getState();
       const next = syncComparedRun(run, before, now);
       if (isSameRun(next, run)) continue;
@@ -223,8 +223,8 @@ export class ComparisonRuns {
         } else this.ports.page.store.setState({ notice: { key: 'locked', parameters: {} } });
       },
       openPanel: open,
-      travel: (trip) =>
-        trip.kind === 'readings' ? compared.wanted.change(trip) : actions.travel(trip),
+      requestTimeline: (trip) =>
+        trip.kind === 'readings' ? compared.wanted.change(trip) : actions.requestTimeline(trip),
       cannotOpen: () => {
         compared.store.setState({ panel: null });
         actions.cannotOpen();
@@ -235,7 +235,7 @@ export class ComparisonRuns {
       },
       /** Abandons a slow seek by removing this run from the comparison. */
       giveUp: () => {
-        const others = this.lanes.filter((one) => one !== compared);
+        const others = this.compared.filter((one) => one !== compared);
         actions.compare(others.map(({ store }) => store.getState()));
       },
       leaveMoment: () => {

@@ -27,8 +27,8 @@ const PAINT_FRAMES = 2;
 const RETRY_MS = 10_000;
 
 /** Prefetch only for a single healthy run; compared runs need the CPU cores themselves. */
-const isOneRun = ({ beat, lanes, trouble }: State): boolean =>
-  beat === null && lanes.length === 0 && trouble === null;
+const isOneRun = ({ openingStep, comparedRuns, trouble }: State): boolean =>
+  openingStep === null && comparedRuns.length === 0 && trouble === null;
 
 /** Hide the other mode during a lesson, where it would reveal the answer to a prediction. */
 const isDrawn = (state: State): boolean =>
@@ -41,7 +41,7 @@ const mayChoose = (state: State): boolean =>
 export class ModePrefetcher {
   private readonly store: StoreApi<State>;
   private readonly session: RunSession;
-  private readonly openLine: OpenChannel;
+  private readonly openChannel: OpenChannel;
   private readonly budget: PowerBudget;
   private runs: PrefetchedRun[] = [];
   private alternatives: Alternatives | null = null;
@@ -50,12 +50,17 @@ export class ModePrefetcher {
   private paintFrames = 0;
   private playhead = 0;
 
-  constructor(store: StoreApi<State>, session: RunSession, openLine: OpenChannel, device: Device) {
+  constructor(
+    store: StoreApi<State>,
+    session: RunSession,
+    openChannel: OpenChannel,
+    device: Device,
+  ) {
     this.store = store;
     this.session = session;
-    this.openLine = openLine;
+    this.openChannel = openChannel;
     this.budget = new PowerBudget(device);
-    session.prefetched = (tape) => this.swap(tape);
+    session.prefetched = (checkpoint) => this.swap(checkpoint);
     // Publish on every store change, so `otherMode` is never stale and causes no extra render.
     store.subscribe(() => this.publish());
   }
@@ -67,12 +72,12 @@ export class ModePrefetcher {
 
   /** Call once per animation frame. */
   tick(elapsedMs: number): void {
-    const { playhead, leaving, tape } = this.session;
+    const { playhead, leaving, checkpoint } = this.session;
     this.budget.frame(elapsedMs);
     this.failed = this.failed.filter((one) => (one.retryMs -= elapsedMs) > 0);
     for (const { client } of this.runs) client.watch(elapsedMs);
     // Pause prefetching while the main run is loading.
-    if (tape && !leaving) this.work(elapsedMs);
+    if (checkpoint && !leaving) this.work(elapsedMs);
     if (playhead === this.playhead) this.publish();
     this.playhead = playhead;
   }
@@ -114,7 +119,7 @@ export class ModePrefetcher {
     for (const { run, isNeeded, mayStart } of wanted) {
       const one =
         before.find((each) => each.hosts(run)) ??
-        (mayStart ? (spare.shift() ?? new PrefetchedRun(this.openLine)) : null);
+        (mayStart ? (spare.shift() ?? new PrefetchedRun(this.openChannel)) : null);
       if (!one) continue;
       if (one.hasFailed || (one.trouble === 'died' && !isNeeded)) {
         const retryMs = one.trouble === 'notFetched' ? RETRY_MS : Infinity;
@@ -135,8 +140,9 @@ export class ModePrefetcher {
   }
 
   private otherMode(state: State): State['otherMode'] {
-    const { tape, client } = this.session;
-    const other = tape && this.runs[0] && isDrawn(state) && this.alternativesOf(tape.run).at(0);
+    const { checkpoint, client } = this.session;
+    const other =
+      checkpoint && this.runs[0] && isDrawn(state) && this.alternativesOf(checkpoint.run).at(0);
     if (!other) return null;
     const [slice] = this.runs.flatMap((one) => one.sliceOf(other.run, client.focus) ?? []);
     return slice ? { mode: other.mode, metrics: metricsOf(slice) } : null;
@@ -149,31 +155,31 @@ export class ModePrefetcher {
   }
 
   /** The prefetched run whose worker should take over this checkpoint, or undefined if there is none. */
-  private hostOf(tape: RunCheckpoint, left: Run): PrefetchedRun | undefined {
+  private hostOf(checkpoint: RunCheckpoint, left: Run): PrefetchedRun | undefined {
     const healthy = this.runs.filter(({ hasFailed }) => !hasFailed);
-    const host = healthy.find((one) => one.hosts(tape.run));
+    const host = healthy.find((one) => one.hosts(checkpoint.run));
     const last = healthy.at(-1);
-    if (host || !last || this.session.view.tapeBefore) return host;
+    if (host || !last || this.session.view.previousCheckpoint) return host;
     // Not prefetched, but the outgoing run becomes the dashed line, so swapping saves replaying it.
-    const next = this.alternativesOf(tape.run).at(0);
+    const next = this.alternativesOf(checkpoint.run).at(0);
     if (!next || !isSameExceptInterventions(next.run, left)) return undefined;
-    last.follow(tape.run, this.session.client.focus);
+    last.follow(checkpoint.run, this.session.client.focus);
     return last;
   }
 
   /** Swaps in a prefetching client for this checkpoint. Returns false if none is suitable. */
-  private swap(tape: RunCheckpoint): boolean {
+  private swap(checkpoint: RunCheckpoint): boolean {
     const { view } = this.session;
     const shown = view.client;
-    const host = shown.tape && this.hostOf(tape, shown.tape.run);
+    const host = shown.checkpoint && this.hostOf(checkpoint, shown.checkpoint.run);
     if (!host) return false;
     const { client } = host;
     const { watching, focus } = shown;
     // A prefetched frame has no data for the event log or the inspector, and has its own focus.
     const isComplete = !watching.feed && !watching.inside && focus === client.focus;
-    const snapshot = isComplete ? host.pictureOf(tape.run, tape.playhead) : null;
+    const snapshot = isComplete ? host.pictureOf(checkpoint.run, checkpoint.playhead) : null;
     host.adopt(shown, view.latest);
-    view.switchTo(client, tape, snapshot);
+    view.switchTo(client, checkpoint, snapshot);
     if (snapshot) this.paintFrames = PAINT_FRAMES;
     return true;
   }
@@ -183,5 +189,5 @@ export class ModePrefetcher {
 export const createPrefetcher = (
   store: StoreApi<State>,
   session: RunSession,
-  { openLine, device }: { readonly openLine: OpenChannel; readonly device?: Device },
-): ModePrefetcher | undefined => device && new ModePrefetcher(store, session, openLine, device);
+  { openChannel, device }: { readonly openChannel: OpenChannel; readonly device?: Device },
+): ModePrefetcher | undefined => device && new ModePrefetcher(store, session, openChannel, device);

@@ -55,12 +55,12 @@ export class PrefetchedRun {
     onReached: ignore,
     onFeed: ignore,
     onInside: ignore,
-    onActed: ignore,
+    onIntervened: ignore,
     onFound: ignore,
   };
 
-  constructor(openLine: OpenChannel) {
-    this.client = new EngineClient(openLine, this.listener);
+  constructor(openChannel: OpenChannel) {
+    this.client = new EngineClient(openChannel, this.listener);
   }
 
   get hasFailed(): boolean {
@@ -69,8 +69,8 @@ export class PrefetchedRun {
 
   /** True if the worker has this run loaded, ignoring differences in interventions. */
   hosts(run: Run): boolean {
-    const { tape } = this.client;
-    return tape !== null && isSameExceptInterventions(tape.run, run);
+    const { checkpoint } = this.client;
+    return checkpoint !== null && isSameExceptInterventions(checkpoint.run, run);
   }
 
   /** Switches to `run`, keeping the already simulated common prefix. Drops replies still in flight. */
@@ -78,13 +78,13 @@ export class PrefetchedRun {
     const { client } = this;
     if (run === this.target && shown === client.focus) return;
     const isHosted = this.hosts(run);
-    const tape = { run, playhead: 0, frontier: 0, branches: [], undone: [] };
+    const checkpoint = { run, playhead: 0, frontier: 0, branches: [], undone: [] };
     this.target = run;
     this.reached = { time: isHosted ? this.reached.time : 0, settled: false };
     this.sinceCaughtUpMs = Infinity;
     client.focus = shown;
-    if (isHosted) client.retape(tape);
-    else client.load(tape);
+    if (isHosted) client.reload(checkpoint);
+    else client.load(checkpoint);
   }
 
   /** Call once per animation frame. Requests the playhead's frame, advancing by at most `stride`. */

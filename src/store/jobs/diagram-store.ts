@@ -136,7 +136,7 @@ const REST_MAX_MS = 800;
 class DiagramRequester {
   private readonly app: App;
   private readonly store: StoreApi<DiagramStoreState>;
-  private readonly openLine: OpenDiagramWorker;
+  private readonly openChannel: OpenDiagramWorker;
   private readonly wallMs: () => number;
   /** Null before the first request and after a crash; the next request opens a new worker. */
   private line: DiagramChannel | null = null;
@@ -155,12 +155,12 @@ class DiagramRequester {
   constructor(
     app: App,
     store: StoreApi<DiagramStoreState>,
-    openLine: OpenDiagramWorker,
+    openChannel: OpenDiagramWorker,
     wallMs: () => number,
   ) {
     this.app = app;
     this.store = store;
-    this.openLine = openLine;
+    this.openChannel = openChannel;
     this.wallMs = wallMs;
   }
 
@@ -173,7 +173,7 @@ class DiagramRequester {
 
   private connect(): DiagramChannel {
     // Ignore messages from a worker that was closed or replaced.
-    const line = this.openLine(
+    const line = this.openChannel(
       (message) => {
         if (this.line === line) this.onMessage(message);
       },
@@ -267,7 +267,7 @@ class DiagramRequester {
 
 function createDiagramStore(
   app: App,
-  openLine: OpenDiagramWorker,
+  openChannel: OpenDiagramWorker,
   wallMs: () => number,
 ): DiagramStore {
   const store = createStore<DiagramStoreState>(() => ({
@@ -280,7 +280,7 @@ function createDiagramStore(
   return {
     store,
     open: () => {
-      const mine = new DiagramRequester(app, store, openLine, wallMs);
+      const mine = new DiagramRequester(app, store, openChannel, wallMs);
       requester = mine;
       const leave = app.store.subscribe((now, before) => {
         const isSame = now.scenario.shown === before.scenario.shown;
@@ -332,10 +332,10 @@ export function focusDiagramOn(app: App, violation: FoundViolation | null): void
 /** The app's single space-time diagram store, created on first use. */
 export function diagramStoreOf(
   app: App,
-  openLine = openDiagramWorker,
+  openChannel = openDiagramWorker,
   wallMs = (): number => performance.now(),
 ): DiagramStore {
   let diagram = diagrams.get(app);
-  if (!diagram) diagrams.set(app, (diagram = createDiagramStore(app, openLine, wallMs)));
+  if (!diagram) diagrams.set(app, (diagram = createDiagramStore(app, openChannel, wallMs)));
   return diagram;
 }

@@ -27,7 +27,7 @@ export function preview(
   system: SystemRecord,
   still: boolean,
   show: (now: Previewed) => void,
-  openLine: OpenChannel = openWorker,
+  openChannel: OpenChannel = openWorker,
 ): () => void {
   const run = runOf(system, system.preview ?? {}, OPENING_SEED);
   const broken = typeof run.scenario === 'string' ? undefined : run.scenario.timeline[0]?.at;
@@ -41,7 +41,7 @@ export function preview(
     client.close();
   };
   const nothing = (): void => undefined;
-  const client = new EngineClient(openLine, {
+  const client = new EngineClient(openChannel, {
     onLoaded: nothing,
     onSlice: (now) => {
       slice = now;
@@ -53,7 +53,7 @@ export function preview(
     },
     onFeed: nothing,
     onInside: nothing,
-    onActed: nothing,
+    onIntervened: nothing,
     onReached: nothing,
     onFound: nothing,
     onReplaced: nothing,

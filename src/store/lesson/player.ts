@@ -343,7 +343,8 @@ export class Player {
     if (now.lesson !== this.place || !this.now.lesson || this.now.unplayable) return;
     const { actions } = this.app;
     const { stopAt, playhead } = now;
-    if (now.lanes.length > 0 && now.lanes !== before.lanes) actions.compare([]);
+    if (now.comparedRuns.length > 0 && now.comparedRuns !== before.comparedRuns)
+      actions.compare([]);
     if (stopAt === null) return;
     // Keyboard shortcuts can restart the run or step past the end, so correct for both.
     if (now.run !== before.run && !isSameRun(now.run, (this.now.world ?? this.scene).run))

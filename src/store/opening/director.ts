@@ -34,7 +34,7 @@ export class Director {
     return this.opening !== null;
   }
 
-  /** Starts the opening from its first beat, on a fresh run with this seed. */
+  /** Starts the opening from its first step, on a fresh run with this seed. */
   start(seed: number): void {
     this.opening = startOpening();
     this.pressed = false;
@@ -48,7 +48,7 @@ export class Director {
   leave(): void {
     this.opening = null;
     this.store.setState({
-      beat: null,
+      openingStep: null,
       asked: null,
       facts: null,
       nudge: false,
@@ -109,11 +109,11 @@ export class Director {
     const { run, slice, reducedMotion } = this.store.getState();
     const rewindMs = reducedMotion ? 0 : REWIND_MS;
     switch (effect.kind) {
-      case 'act':
-        this.session.act([effect.hand]);
+      case 'intervene':
+        this.session.intervene([effect.intervention]);
         return;
       case 'repair-all':
-        this.session.act([{ kind: 'heal', fibres: Object.keys(slice.cuts) }]);
+        this.session.intervene([{ kind: 'heal', fibres: Object.keys(slice.cuts) }]);
         return;
       case 'replay':
         this.session.load({ ...run, mode: effect.mode }, effect.from, { keep: true, rewindMs });
@@ -138,9 +138,9 @@ export class Director {
   private publish(): void {
     const { opening } = this;
     if (!opening) return;
-    const { beat, asked, facts, nudge, canUndo, reducedMotion, led } = this.store.getState();
+    const { openingStep, asked, facts, nudge, canUndo, reducedMotion, led } = this.store.getState();
     const next = {
-      beat: currentOpeningStep(opening).beat,
+      openingStep: currentOpeningStep(opening).id,
       asked: openingPrompt(opening, { playhead: this.session.playhead, reducedMotion, led }),
       facts: opening.facts,
       nudge: nudgeOf(opening),
@@ -148,7 +148,7 @@ export class Director {
       canRedo: false,
     };
     const same =
-      beat === next.beat &&
+      openingStep === next.openingStep &&
       asked === next.asked &&
       nudge === next.nudge &&
       canUndo === next.canUndo &&

@@ -5,7 +5,7 @@
 import type { Micros } from '../../engine/index.ts';
 import type { UntimedIntervention } from '../../worker/shared/messages.ts';
 import type { RunSummary } from '../../worker/shared/slice-types.ts';
-import type { OpeningPrompt, Beat, OpeningFacts } from '../state/state.ts';
+import type { OpeningPrompt, OpeningStepId, OpeningFacts } from '../state/state.ts';
 
 const FIRST_AMOUNT = 100;
 export const ASHA_AMOUNT = 400;
@@ -15,7 +15,7 @@ export const IDLE_MS = 8000;
 const ms = (count: number): Micros => count * 1000;
 
 export interface OpeningScriptStep {
-  readonly beat: Beat;
+  readonly id: OpeningStepId;
   /** The user action that ends the step, or null if the step ends by itself. */
   readonly asked: OpeningPrompt | null;
   /** A scripted intervention applied at the start of the step. */
@@ -39,18 +39,18 @@ function pay(client: string, amount: number): UntimedIntervention {
 export const ASHA_PAYS: UntimedIntervention = pay('asha', ASHA_AMOUNT);
 
 export const OPENING_STEPS: readonly OpeningScriptStep[] = [
-  { beat: 'hello', asked: null, plays: 0, reads: 900 },
+  { id: 'hello', asked: null, plays: 0, reads: 900 },
   // Start an animation before the first sentence is read, so that the page does not look frozen.
-  { beat: 'hello', asked: null, act: pay('asha', FIRST_AMOUNT), plays: ms(40), reads: 0 },
+  { id: 'hello', asked: null, act: pay('asha', FIRST_AMOUNT), plays: ms(40), reads: 0 },
   {
-    beat: 'agree',
+    id: 'agree',
     asked: null,
     plays: ms(210),
     reads: 0,
     until: ({ first }) => first !== null && first.outcome !== null,
   },
   {
-    beat: 'agree',
+    id: 'agree',
     asked: null,
     act: { kind: 'invoke', client: 'ravi', act: { kind: 'check', key: 'wallet' } },
     plays: ms(150),
@@ -58,34 +58,34 @@ export const OPENING_STEPS: readonly OpeningScriptStep[] = [
     reads: 1500,
     until: ({ check }) => check !== null && check.outcome !== null,
   },
-  { beat: 'cut', asked: 'cut', plays: 0, reads: 0 },
+  { id: 'cut', asked: 'cut', plays: 0, reads: 0 },
   {
-    beat: 'parted',
+    id: 'parted',
     asked: null,
     plays: ms(1000),
     reads: 500,
     until: (_, slice) => slice.groups.length > 1,
   },
-  { beat: 'ask', asked: 'pay', plays: 0, reads: 0 },
+  { id: 'ask', asked: 'pay', plays: 0, reads: 0 },
   {
-    beat: 'refused',
+    id: 'refused',
     asked: null,
     plays: ms(100),
     reads: 0,
     until: ({ asha }) => asha !== null && asha.outcome !== null,
   },
-  { beat: 'refused', asked: null, plays: 0, reads: 2000 },
+  { id: 'refused', asked: null, plays: 0, reads: 2000 },
   {
-    beat: 'refused',
+    id: 'refused',
     asked: null,
     act: pay('ravi', RAVI_AMOUNT),
     plays: ms(300),
     reads: 4000,
     until: ({ ravi }) => ravi !== null && ravi.outcome !== null,
   },
-  { beat: 'rule', asked: 'rule', plays: 0, reads: 0 },
+  { id: 'rule', asked: 'rule', plays: 0, reads: 0 },
   {
-    beat: 'replay',
+    id: 'replay',
     asked: null,
     plays: 'same-moment',
     reads: 500,
@@ -96,21 +96,21 @@ export const OPENING_STEPS: readonly OpeningScriptStep[] = [
       raviAgain.outcome !== null,
   },
   {
-    beat: 'verdict',
+    id: 'verdict',
     asked: null,
     plays: 0,
     reads: 6000,
     until: ({ contradiction }) => contradiction !== null,
   },
-  { beat: 'repair', asked: 'repair', plays: 0, reads: 0 },
+  { id: 'repair', asked: 'repair', plays: 0, reads: 0 },
   {
-    beat: 'repair',
+    id: 'repair',
     asked: null,
     plays: ms(1200),
     reads: 0,
     until: ({ settled }) => settled !== null,
   },
   // Wait for a press, because the end card covers the map and a presenter may still be talking.
-  { beat: 'settled', asked: null, plays: 0, reads: Infinity },
-  { beat: 'end', asked: 'doors', plays: 0, reads: 0 },
+  { id: 'settled', asked: null, plays: 0, reads: Infinity },
+  { id: 'end', asked: 'doors', plays: 0, reads: 0 },
 ];

@@ -68,7 +68,7 @@ export type OpeningEvent =
   | { readonly kind: 'undo' };
 
 export type OpeningEffect =
-  | { readonly kind: 'act'; readonly hand: UntimedIntervention }
+  | { readonly kind: 'intervene'; readonly intervention: UntimedIntervention }
   | { readonly kind: 'repair-all' }
   /** Replay the same interventions in the other mode, starting at `from`. */
   | { readonly kind: 'replay'; readonly mode: Mode; readonly from: Micros }
@@ -78,7 +78,7 @@ export type OpeningEffect =
   | { readonly kind: 'hop' }
   | { readonly kind: 'notice'; readonly notice: Notice };
 
-export interface OpeningStep {
+export interface OpeningTransition {
   readonly opening: Opening;
   readonly effects: readonly OpeningEffect[];
 }
@@ -158,7 +158,7 @@ export function makesTwoSides(scenario: Scenario, fibres: readonly string[]): bo
 }
 
 /** Enters step `index` and applies its scripted intervention at `playhead`. */
-function enter(opening: Opening, index: number, playhead: Micros): OpeningStep {
+function enter(opening: Opening, index: number, playhead: Micros): OpeningTransition {
   const stage = OPENING_STEPS[index];
   if (!stage) return { opening, effects: [] };
   const gate = stage.plays === 'same-moment' ? opening.sameMoment : playhead + stage.plays;
@@ -171,7 +171,10 @@ function enter(opening: Opening, index: number, playhead: Micros): OpeningStep {
     // An intervention takes effect one microsecond after the displayed frame.
     gate: stage.act ? gate + 1 : gate,
   };
-  return { opening: next, effects: stage.act ? [{ kind: 'act', hand: stage.act }] : [] };
+  return {
+    opening: next,
+    effects: stage.act ? [{ kind: 'intervene', intervention: stage.act }] : [],
+  };
 }
 
 /** Records the current position as an undo checkpoint. */
@@ -180,9 +183,14 @@ function withCheckpoint(opening: Opening, playhead: Micros): Opening {
   return { ...opening, passed: [...passed, { stage, playhead, facts, part }] };
 }
 
-function afterGesture(opening: Opening, playhead: Micros, effect: OpeningEffect): OpeningStep {
+function afterGesture(
+  opening: Opening,
+  playhead: Micros,
+  effect: OpeningEffect,
+): OpeningTransition {
   // An intervention advances the playhead by one microsecond, and the next step starts from there.
-  const moved = effect.kind === 'act' || effect.kind === 'repair-all' ? playhead + 1 : playhead;
+  const moved =
+    effect.kind === 'intervene' || effect.kind === 'repair-all' ? playhead + 1 : playhead;
   const { opening: next, effects } = enter(
     withCheckpoint(opening, playhead),
     opening.stage + 1,
@@ -191,7 +199,7 @@ function afterGesture(opening: Opening, playhead: Micros, effect: OpeningEffect)
   return { opening: next, effects: [effect, ...effects] };
 }
 
-function changeMode(opening: Opening, playhead: Micros): OpeningStep {
+function changeMode(opening: Opening, playhead: Micros): OpeningTransition {
   const from = opening.askedAt - 1;
   const other: Opening = { ...opening, sameMoment: playhead };
   const step = afterGesture(other, playhead, { kind: 'replay', mode: 'ap', from });
@@ -203,20 +211,20 @@ function cutBy(
   context: OpeningContext,
   fibres: readonly string[],
   where?: readonly number[],
-): OpeningStep {
+): OpeningTransition {
   if (!makesTwoSides(context.scenario, fibres)) {
     const notice: Notice = { key: 'otherStroke', parameters: {}, action: 'cut-for-me' };
     return { opening: { ...opening, idleMs: 0 }, effects: [{ kind: 'notice', notice }] };
   }
-  const hand: UntimedIntervention = {
+  const intervention: UntimedIntervention = {
     kind: 'cut',
     fibres: [...fibres],
     ...(where && where.length === fibres.length ? { where: [...where] } : {}),
   };
-  return afterGesture(opening, context.playhead, { kind: 'act', hand });
+  return afterGesture(opening, context.playhead, { kind: 'intervene', intervention });
 }
 
-function goBack(opening: Opening): OpeningStep {
+function goBack(opening: Opening): OpeningTransition {
   const last = opening.passed.at(-1);
   if (!last) return { opening, effects: [] };
   const back: Opening = {
@@ -234,7 +242,7 @@ function goBack(opening: Opening): OpeningStep {
   return { opening: back, effects: [{ kind: 'go-back', to: last.playhead, rule }] };
 }
 
-function proceed(opening: Opening, context: OpeningContext): OpeningStep {
+function proceed(opening: Opening, context: OpeningContext): OpeningTransition {
   const stage = currentOpeningStep(opening);
   switch (stage.asked) {
     case 'cut': {
@@ -259,7 +267,7 @@ function proceed(opening: Opening, context: OpeningContext): OpeningStep {
 }
 
 /** Handles a press with no prompt: ends the reading time, or shows the next hop under reduced motion. */
-function skipAhead(opening: Opening, context: OpeningContext): OpeningStep {
+function skipAhead(opening: Opening, context: OpeningContext): OpeningTransition {
   if (context.playhead < opening.gate) {
     return { opening, effects: context.reducedMotion ? [{ kind: 'hop' }] : [] };
   }
@@ -270,7 +278,7 @@ function tick(
   opening: Opening,
   event: OpeningEvent & { kind: 'tick' },
   context: OpeningContext,
-): OpeningStep {
+): OpeningTransition {
   const stage = currentOpeningStep(opening);
   const facts = event.slice
     ? updateOpeningFacts(opening.facts, opening.part, context.scenario, event.slice, event.signs)
@@ -309,9 +317,9 @@ export function reduceOpening(
   opening: Opening,
   event: OpeningEvent,
   context: OpeningContext,
-): OpeningStep {
+): OpeningTransition {
   const { asked } = currentOpeningStep(opening);
-  const ignored: OpeningStep = { opening, effects: [] };
+  const ignored: OpeningTransition = { opening, effects: [] };
   switch (event.kind) {
     case 'tick':
       return tick(opening, event, context);
@@ -321,8 +329,8 @@ export function reduceOpening(
       if (asked !== 'pay') return ignored;
       const paying = { ...opening, askedAt: context.playhead + 1 };
       return afterGesture(paying, context.playhead, {
-        kind: 'act',
-        hand: ASHA_PAYS,
+        kind: 'intervene',
+        intervention: ASHA_PAYS,
       });
     }
     case 'rule':
@@ -334,7 +342,7 @@ export function reduceOpening(
     case 'proceed':
       return proceed(opening, context);
     case 'reread':
-      if (currentOpeningStep(opening).beat === 'hello') {
+      if (currentOpeningStep(opening).id === 'hello') {
         return { opening: { ...opening, screenMs: 0 }, effects: [] };
       }
       // If the user has not acted yet, restart so that the introduction is read in the chosen language.

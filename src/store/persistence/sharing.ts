@@ -67,7 +67,7 @@ export function offerOf(
     title: title?.trim() || null,
     playing: choice.playing ?? false,
     lock: choice.lock ?? state.lock,
-    compare: state.lanes,
+    compare: state.comparedRuns,
     shown: chosenFocus(state),
     lesson: state.lesson,
   };

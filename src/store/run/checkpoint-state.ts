@@ -6,13 +6,13 @@ type CheckpointState = Pick<State, 'run' | 'branches' | 'frontier'> &
   Partial<Pick<State, 'canUndo' | 'canRedo'>>;
 
 export function checkpointState(
-  tape: RunCheckpoint,
-  { beat, changes }: Pick<State, 'beat' | 'changes'>,
+  checkpoint: RunCheckpoint,
+  { openingStep, changes }: Pick<State, 'openingStep' | 'changes'>,
 ): CheckpointState {
-  const { run, branches, frontier, undone } = tape;
+  const { run, branches, frontier, undone } = checkpoint;
   const news = { run, branches, frontier };
   // During the opening, undo returns to the last prompt, and the director sets `canUndo`.
-  if (beat !== null) return news;
+  if (openingStep !== null) return news;
   const canUndo = run.interventions.length + changes.done.length > 0;
   return { ...news, canUndo, canRedo: undone.length + changes.undone.length > 0 };
 }

@@ -20,12 +20,12 @@ export class FallbackRuns {
     this.tapes = [...this.tapes.slice(0, 1), before];
   }
 
-  next(): { readonly tape: RunCheckpoint; readonly isFresh: boolean } | null {
-    const tape = this.tapes.at(-1);
+  next(): { readonly checkpoint: RunCheckpoint; readonly isFresh: boolean } | null {
+    const checkpoint = this.tapes.at(-1);
     this.tapes = this.tapes.slice(0, -1);
-    if (tape) return { tape, isFresh: false };
+    if (checkpoint) return { checkpoint, isFresh: false };
     const { fresh } = this;
     this.fresh = null;
-    return fresh && { tape: fresh, isFresh: true };
+    return fresh && { checkpoint: fresh, isFresh: true };
   }
 }

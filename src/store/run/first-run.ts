@@ -1,6 +1,6 @@
 /** Constants of the run that the page starts with. */
 import type { Micros } from '../../engine/index.ts';
-import type { Beat } from '../state/state.ts';
+import type { OpeningStepId } from '../state/state.ts';
 
 /**
  * Chosen so that BKC, in the north, leads before the first intervention and nothing fails before the cut in any
@@ -17,4 +17,5 @@ export const CURTAIN: Micros = 1_000_000;
 export const OPENING_SCENARIO = 'mumbai';
 
 /** True for the beats before the first prompt. Only the code they need is in the initial bundle. */
-export const isPrelude = (beat: Beat | null): boolean => beat === 'hello' || beat === 'agree';
+export const isPrelude = (openingStep: OpeningStepId | null): boolean =>
+  openingStep === 'hello' || openingStep === 'agree';

@@ -15,10 +15,10 @@ export const needsFaultNotice = <Act extends UntimedIntervention | Intervention>
 /** Returns null if the effect is visible without a notice. */
 export const doneNotice = (intervention: UntimedIntervention): Notice | null =>
   needsFaultNotice(intervention)
-    ? { key: 'handDone', parameters: {}, action: 'undo', hand: intervention }
+    ? { key: 'handDone', parameters: {}, action: 'undo', intervention }
     : null;
 
 export const nothingNotice = (intervention: UntimedIntervention | null): Notice =>
   intervention === null || intervention.kind === 'invoke'
     ? { key: 'changesNothing', parameters: {} }
-    : { key: 'handNothing', parameters: {}, hand: intervention };
+    : { key: 'handNothing', parameters: {}, intervention };

@@ -105,10 +105,10 @@ export function lastChange(
 /** Auto's base speed, before ramping, fast-forwarding and braking. */
 function wanted(input: PaceInput): Pick<Speed, 'factor' | 'because'> {
   const { outlook, changedAt, playhead } = input;
-  if (input.patient && !input.busy && outlook?.handOpen && !outlook.handMoves) {
+  if (input.patient && !input.busy && outlook?.userOperationOpen && !outlook.userMessageInFlight) {
     return { factor: PATIENT_FACTOR, because: 'wait' };
   }
-  if (outlook && (outlook.handMoves || (outlook.handOpen && !input.patient))) {
+  if (outlook && (outlook.userMessageInFlight || (outlook.userOperationOpen && !input.patient))) {
     return { factor: input.handFactor, because: 'hand' };
   }
   if (changedAt !== null && playhead - changedAt < AFTERMATH) {
@@ -123,7 +123,7 @@ function wanted(input: PaceInput): Pick<Speed, 'factor' | 'because'> {
  */
 function shorten(pace: Pace, input: PaceInput, factor: number): Pace['wait'] {
   const { outlook, playhead } = input;
-  if (!outlook || outlook.handMoves || input.busy) return null;
+  if (!outlook || outlook.userMessageInFlight || input.busy) return null;
   if (pace.wait && pace.wait.until > playhead && outlook.nextMoment === pace.wait.until) {
     return pace.wait;
   }
@@ -140,7 +140,7 @@ export function nextPace(pace: Pace, input: PaceInput, elapsedMs: number): Pace 
   const wait = shorten(pace, input, base.factor);
   const target = wait ? wait.factor : base.factor;
   const because = wait ? 'wait' : base.because;
-  const nextHand = input.outlook?.nextHand ?? null;
+  const nextHand = input.outlook?.nextUserMoment ?? null;
   // Speeding up is gradual. Slowing down follows the brake, or is immediate after an intervention.
   const step = (Math.log(25) * elapsedMs) / RAMP_MS;
   const ramped = Math.min(target, pace.factor * Math.exp(step));

@@ -10,7 +10,7 @@ export { changeUndone, undoneNotice } from './undone.ts';
 
 /** A submitted intervention (null for "repair all") and the links that were cut at that time. */
 export interface SubmittedIntervention {
-  readonly hand: UntimedIntervention | null;
+  readonly intervention: UntimedIntervention | null;
   readonly cuts: readonly string[];
   /** True if it was made at a time before the furthest point played. */
   readonly inPast: boolean;
@@ -18,14 +18,14 @@ export interface SubmittedIntervention {
 
 /** The notice for an applied intervention, or null if its effect is visible without one. */
 export function interventionNotice(
-  { hand, cuts }: SubmittedIntervention,
+  { intervention, cuts }: SubmittedIntervention,
   interventions: readonly Intervention[],
   scenario: Scenario,
   storm: { readonly storm: number },
 ): Notice | null {
   const made = lastUndoGroup(interventions);
   // A "repair all" that repaired one fault is reported like that single repair.
-  const one = hand ?? (made.length === 1 ? made[0]! : null);
+  const one = intervention ?? (made.length === 1 ? made[0]! : null);
   if (one === null) return { key: 'mended', parameters: storm, action: 'undo' };
   if (one.kind === 'cut') return rerouteNotice(scenario, cuts, one.fibres);
   return doneNotice(one);

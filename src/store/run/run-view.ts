@@ -14,7 +14,7 @@ import { PendingSeek } from './pending-seek.ts';
 
 export interface ViewPorts extends Pick<
   EngineListener,
-  'onLoaded' | 'onActed' | 'onFound' | 'onReplaced' | 'onRunFailed' | 'onTrouble'
+  'onLoaded' | 'onIntervened' | 'onFound' | 'onReplaced' | 'onRunFailed' | 'onTrouble'
 > {
   /** Called with each frame to show. `ended` is the seek that it completes, with the state held meanwhile. */
   readonly onFrame: (frame: Frame, ended: PendingSeek | null) => void;
@@ -51,7 +51,7 @@ export class RunView {
   /** True if the frame predates the last intervention, undo or redo, so its hash is stale. */
   outdated = false;
   /** The pending seek, or null. */
-  way: PendingSeek | null = null;
+  seek: PendingSeek | null = null;
   /** How far the pending seek has been simulated. */
   reached: Micros = 0;
   /** The last summary received, even if it is not on screen yet. */
@@ -60,14 +60,15 @@ export class RunView {
   private news: Partial<State> | null = null;
   private readonly ports: ViewPorts;
 
-  constructor(openLine: OpenChannel, ports: ViewPorts) {
+  constructor(openChannel: OpenChannel, ports: ViewPorts) {
     this.ports = ports;
     this.listener = {
       ...ports,
       onFrame: (frame, outlook, settled) => this.hearFrame(frame, outlook, settled),
       onSlice: (slice) => {
-        const { tape, focus, frameOvertaken } = this.client;
-        this.latest = tape && !frameOvertaken ? { run: tape.run, shown: focus, slice } : null;
+        const { checkpoint, focus, frameOvertaken } = this.client;
+        this.latest =
+          checkpoint && !frameOvertaken ? { run: checkpoint.run, shown: focus, slice } : null;
         this.hear({ slice });
       },
       onFeed: (feed) => this.hear({ feed }),
@@ -75,8 +76,8 @@ export class RunView {
       onReached: (time, metrics) => {
         this.reached = time;
         // A plain forward seek in the same run leaves the charts valid, so skip the progress metrics.
-        if (!metrics || !this.way || !(this.way.anew || this.outdated)) return;
-        this.way.replayed = metrics;
+        if (!metrics || !this.seek || !(this.seek.anew || this.outdated)) return;
+        this.seek.replayed = metrics;
         ports.onProgress?.();
       },
       onReplaced: () => {
@@ -84,26 +85,30 @@ export class RunView {
         ports.onReplaced();
       },
     };
-    this.client = new EngineClient(openLine, this.listener);
+    this.client = new EngineClient(openChannel, this.listener);
   }
 
   /** The checkpoint of the previous run, if that is still on screen. Otherwise null. */
-  get tapeBefore(): RunCheckpoint | null {
-    return this.client.tapeBefore ?? this.outgoing;
+  get previousCheckpoint(): RunCheckpoint | null {
+    return this.client.previousCheckpoint ?? this.outgoing;
   }
 
   /**
    * Makes `client`, which has prefetched this checkpoint's run, the current one, and pauses the previous client.
    * The caller gives that one a new listener. A `snapshot` is shown at once, so that the page renders only once.
    */
-  switchTo(client: EngineClient, tape: RunCheckpoint, snapshot: PrefetchedSnapshot | null): void {
+  switchTo(
+    client: EngineClient,
+    checkpoint: RunCheckpoint,
+    snapshot: PrefetchedSnapshot | null,
+  ): void {
     const previous = this.client;
-    this.outgoing = snapshot ? null : (this.tapeBefore ?? previous.tape);
+    this.outgoing = snapshot ? null : (this.previousCheckpoint ?? previous.checkpoint);
     this.client = client;
     client.listener = this.listener;
     client.watching = previous.watching;
     client.focus = previous.focus;
-    client.show(tape, snapshot !== null);
+    client.show(checkpoint, snapshot !== null);
     previous.attend({ feed: false, inside: false });
     previous.rest();
     if (!snapshot) return;
@@ -127,13 +132,13 @@ export class RunView {
   }
 
   hear(news: Partial<State>): void {
-    if (this.way) this.way.hold(news);
+    if (this.seek) this.seek.hold(news);
     else this.news = { ...this.news, ...news };
   }
 
   /** Starts a seek to `to`, or to the first frame that arrives if null. `anew` means a different run. */
   lead(to: Micros | null, anew: boolean): void {
-    this.way = new PendingSeek(to, anew);
+    this.seek = new PendingSeek(to, anew);
     this.reached = 0;
     // Discard unpublished state of the previous run.
     if (anew) this.news = null;
@@ -149,9 +154,9 @@ export class RunView {
     this.outdated = false;
     if (this.client.isShown) this.outgoing = null;
     if (settled) this.settledAt = frame.time;
-    const { way: seek } = this;
+    const { seek } = this;
     if (seek?.endsWith(frame.time, settled) === false) return;
-    this.way = null;
+    this.seek = null;
     this.outlook = outlook;
     this.ports.onFrame(frame, seek);
   }

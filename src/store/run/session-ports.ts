@@ -30,7 +30,7 @@ export interface LoadOptions {
 export interface Reports {
   readonly onRefusal: (refusal: InterventionRefusal) => void;
   /** Called after an intervention, undo or redo is applied. */
-  readonly onActed: () => void;
+  readonly onIntervened: () => void;
   /** Called when another run starts loading. Pending interventions on the old run get no reply. */
   readonly onLoad: () => void;
   /** Called when the requested run failed and a fallback replaces it. */

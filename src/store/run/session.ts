@@ -11,7 +11,7 @@ import type { Frame } from '../../worker/shared/frame.ts';
 import { mainService } from '../../worker/shared/groups.ts';
 import { withFocus } from './focus.ts';
 import type {
-  Acted,
+  InterventionResult,
   RunFailure,
   RunQueryResult,
   UntimedIntervention,
@@ -48,12 +48,12 @@ export class RunSession {
   /** Receives the results of worker queries. Set by the time machine once it is loaded. */
   onFound: ((found: RunQueryResult) => void) | null = null;
   /** Swaps in a client that has prefetched this run. Returns false if there is none. */
-  prefetched: ((tape: RunCheckpoint) => boolean) | null = null;
+  prefetched: ((checkpoint: RunCheckpoint) => boolean) | null = null;
 
   /** `fresh` is the last fallback, shown when a run fails and there is no earlier one. */
   constructor(
     store: StoreApi<State>,
-    openLine: OpenChannel,
+    openChannel: OpenChannel,
     reports: Reports,
     fresh: RunCheckpoint,
   ) {
@@ -65,13 +65,13 @@ export class RunSession {
       onLoaded: (scenario) => this.hearLoaded(scenario),
       onFrame: (frame, ended) => this.hearFrame(frame, ended),
       onProgress: () => this.commit({}),
-      onActed: (acted) => this.hearActed(acted),
+      onIntervened: (result) => this.hearIntervened(result),
       onRunFailed: (detail, why) => this.fallBack(detail, why),
       onFound: (found) => this.onFound?.(found),
       onReplaced: () => this.onWorkerReplaced(),
       onTrouble: (key, detail) => store.setState({ trouble: { key, parameters: { detail } } }),
     };
-    this.view = new RunView(openLine, ports);
+    this.view = new RunView(openChannel, ports);
   }
 
   get client(): EngineClient {
@@ -89,8 +89,8 @@ export class RunSession {
     return Math.floor(this.time);
   }
 
-  get tape(): RunCheckpoint | null {
-    return this.client.tape;
+  get checkpoint(): RunCheckpoint | null {
+    return this.client.checkpoint;
   }
 
   /** True if the store's summary is current for the playhead. */
@@ -109,26 +109,29 @@ export class RunSession {
 
   /** True until the worker has replied for the requested run and time. */
   get busy(): boolean {
-    return this.client.acting || this.view.way !== null || this.rewindMs > 0;
+    return this.client.intervening || this.view.seek !== null || this.rewindMs > 0;
   }
 
   /** Replaces the current run with `run` at `playhead`. */
   load(run: Run, playhead: Micros, options: LoadOptions): void {
-    const before = this.view.tapeBefore ?? this.tape;
+    const before = this.view.previousCheckpoint ?? this.checkpoint;
     const left = options.keep && before && saveBranch(before, before.playhead);
     const branches = left || (before?.branches ?? []);
     this.pacing.load(before?.run ?? null, run, playhead);
     this.fallbacks.load(before);
     const { frontier = playhead, undone = [] } = options;
-    const tape = { run, playhead, frontier, branches, undone };
-    this.showTape(tape, { rewindMs: options.rewindMs ?? 0, blank: options.blank ?? false });
+    const checkpoint = { run, playhead, frontier, branches, undone };
+    this.showCheckpoint(checkpoint, {
+      rewindMs: options.rewindMs ?? 0,
+      blank: options.blank ?? false,
+    });
   }
 
-  private showTape(
-    tape: RunCheckpoint,
+  private showCheckpoint(
+    checkpoint: RunCheckpoint,
     { rewindMs, blank }: { rewindMs: number; blank: boolean },
   ): void {
-    const { playhead } = tape;
+    const { playhead } = checkpoint;
     this.time = playhead;
     this.view.lead(playhead, true);
     this.view.forget();
@@ -136,8 +139,8 @@ export class RunSession {
     this.retry.forget();
     this.pacing.stopWaiting();
     this.reports.onLoad();
-    const prefetched = this.prefetched?.(tape);
-    if (!prefetched) this.client.load(tape);
+    const prefetched = this.prefetched?.(checkpoint);
+    if (!prefetched) this.client.load(checkpoint);
     // Skip the rewind animation for a prefetched run.
     this.rewindMs = prefetched ? 0 : rewindMs;
     this.commit({ rewinding: this.rewindMs > 0, replaying: blank && !this.frame ? 'blank' : null });
@@ -153,26 +156,26 @@ export class RunSession {
     }
     this.reports.onRetreat();
     this.store.setState({ playing: false });
-    this.showTape(next.tape, { rewindMs: 0, blank: false });
+    this.showCheckpoint(next.checkpoint, { rewindMs: 0, blank: false });
     const broke = next.isFresh ? 'runFailedFresh' : 'runFailed';
     this.say({ key: why === 'notFetched' ? why : broke, parameters: { detail } });
   }
 
   /** The worker was replaced, so replay up to the playhead. */
   private onWorkerReplaced(): void {
-    this.view.lead(this.playhead, this.view.way?.anew ?? false);
+    this.view.lead(this.playhead, this.view.seek?.anew ?? false);
     this.retry.lose();
     this.say({ key: 'workerReplaced', parameters: {} });
   }
 
   /** Applies interventions at the playhead. Returns false if another is in flight or no run is loaded. */
-  act(interventions: readonly UntimedIntervention[]): boolean {
-    return this.submit(() => this.client.act(this.playhead, interventions));
+  intervene(interventions: readonly UntimedIntervention[]): boolean {
+    return this.submit(() => this.client.intervene(this.playhead, interventions));
   }
 
   /** Repairs all faults at the playhead. Returns false in the same cases as `act`. */
-  mend(): boolean {
-    return this.submit(() => this.client.revise('mend', this.playhead));
+  repairAll(): boolean {
+    return this.submit(() => this.client.revise('repair-all', this.playhead));
   }
 
   /** Applies interventions that were made in a compared run. */
@@ -190,21 +193,21 @@ export class RunSession {
 
   /** Sends a change to the worker if none is in flight, saving a fallback checkpoint first. */
   private submit(act: () => void): boolean {
-    if (!this.tape || this.client.acting) return false;
-    this.fallbacks.act(this.tape);
+    if (!this.checkpoint || this.client.intervening) return false;
+    this.fallbacks.act(this.checkpoint);
     this.retry.send(this.playhead, act);
     return true;
   }
 
   /** True while an intervention awaits the worker's reply. Replacing the run now would lose it. */
-  get acting(): boolean {
-    return this.client.acting;
+  get intervening(): boolean {
+    return this.client.intervening;
   }
 
   /** Moves the playhead. The frame arrives asynchronously. */
   seek(time: Micros): void {
     this.time = Math.min(Math.max(0, Math.floor(time)), RUN_END);
-    this.view.lead(this.playhead, this.view.way?.anew ?? false);
+    this.view.lead(this.playhead, this.view.seek?.anew ?? false);
     this.commit({});
   }
 
@@ -223,7 +226,9 @@ export class RunSession {
 
   /** Null unless another run is loading. Then holds the outgoing run, or null if there is none. */
   get leaving(): { readonly run: Run | null } | null {
-    return this.view.way?.anew === true ? { run: this.view.tapeBefore?.run ?? null } : null;
+    return this.view.seek?.anew === true
+      ? { run: this.view.previousCheckpoint?.run ?? null }
+      : null;
   }
 
   /** Replaces the saved branches, such as after renaming or removing one. */
@@ -234,9 +239,9 @@ export class RunSession {
 
   /** Cancels a pending seek within the current run. */
   stay(): void {
-    if (!this.frame || !this.view.way || this.view.way.anew || this.view.outdated) return;
+    if (!this.frame || !this.view.seek || this.view.seek.anew || this.view.outdated) return;
     this.time = this.frame.time;
-    this.view.way = null;
+    this.view.seek = null;
     this.commit({ replaying: null });
   }
 
@@ -255,7 +260,7 @@ export class RunSession {
     // Request the current frame again, with the newly watched data.
     if (watching.feed || watching.inside) this.view.settledAt = -1;
     const closed = closedBy(watching);
-    this.view.way?.hold(closed);
+    this.view.seek?.hold(closed);
     const { feed, inside } = this.store.getState();
     if ((feed && !watching.feed) || (inside && !watching.inside)) this.store.setState(closed);
   }
@@ -277,11 +282,11 @@ export class RunSession {
   /** Call once per animation frame. */
   tick(elapsedMs: number, limits: Limits): void {
     // No run is loaded, so the worker's silence is not a failure.
-    if (!this.tape) return;
+    if (!this.checkpoint) return;
     this.client.watch(elapsedMs);
     this.rewind(elapsedMs);
     this.reportSlowSeek(elapsedMs);
-    if (this.client.acting || this.rewindMs > 0) return;
+    if (this.client.intervening || this.rewindMs > 0) return;
     this.pacing.owe(elapsedMs);
     this.sinceCommitMs += elapsedMs;
     if (this.client.asking) return;
@@ -289,7 +294,7 @@ export class RunSession {
       this.advance(limits);
       this.pacing.settle();
     }
-    if (!this.settled) this.client.ask(this.playhead, this.view.way !== null);
+    if (!this.settled) this.client.ask(this.playhead, this.view.seek !== null);
     // Commit immediately once the run has settled.
     if (this.sinceCommitMs >= COMMIT_MS || (this.view.hasNews && this.settled)) this.commit({});
   }
@@ -310,7 +315,7 @@ export class RunSession {
 
   /** Shows a progress indicator when a seek takes noticeably long. */
   private reportSlowSeek(elapsedMs: number): void {
-    if (this.rewindMs > 0 || !this.view.way?.tick(elapsedMs)) return;
+    if (this.rewindMs > 0 || !this.view.seek?.tick(elapsedMs)) return;
     if (this.store.getState().replaying !== null) return;
     this.store.setState({ replaying: this.view.outdated ? 'bound' : 'slow' });
   }
@@ -319,11 +324,11 @@ export class RunSession {
     const { playing, scenario, stopAt, lesson } = this.store.getState();
     const gate = stopAt ?? asked;
     // Right after an intervention or a load there is no lookahead yet, so the speed is unknown.
-    if (!playing || hold || this.view.way || !this.view.outlook || this.time >= gate) return;
+    if (!playing || hold || this.view.seek || !this.view.outlook || this.time >= gate) return;
     const moved = this.pacing.advance({
       playhead: this.playhead,
       scenario,
-      interventions: this.tape?.run.interventions ?? [],
+      interventions: this.checkpoint?.run.interventions ?? [],
       outlook: ahead?.(this.view.outlook) ?? this.view.outlook,
       inLesson: lesson !== null,
     });
@@ -345,7 +350,7 @@ export class RunSession {
   private hearLoaded(scenario: Scenario): void {
     this.store.setState({ mode: mainService(scenario).mode, trouble: null });
     // The screen still shows the previous run, so hold the new scenario until the seek ends.
-    if (this.frame && this.view.way) this.view.way.hold({ scenario });
+    if (this.frame && this.view.seek) this.view.seek.hold({ scenario });
     else this.store.setState({ scenario });
   }
 
@@ -363,24 +368,24 @@ export class RunSession {
     if (gate !== null) this.hop(gate);
   }
 
-  private hearActed(acted: Acted): void {
+  private hearIntervened(result: InterventionResult): void {
     this.retry.answered();
-    if (acted.refusal) {
-      this.reports.onRefusal(acted.refusal);
+    if (result.refusal) {
+      this.reports.onRefusal(result.refusal);
       return;
     }
-    this.time = acted.tape.playhead;
+    this.time = result.checkpoint.playhead;
     this.view.lead(this.playhead, false);
     this.view.forget();
     this.view.outdated = true;
     this.commit({});
-    this.reports.onActed();
+    this.reports.onIntervened();
   }
 
   /** Writes the slowly changing state to the store. */
   private commit(more: Partial<State>): void {
     this.sinceCommitMs = 0;
-    const { tape, view } = this;
+    const { checkpoint, view } = this;
     const state = this.store.getState();
     this.store.setState({
       ...view.takeNews(),
@@ -388,9 +393,9 @@ export class RunSession {
       ...backAt(state, this.playhead),
       playhead: this.playhead,
       speed: this.pacing.speed,
-      reached: view.way ? view.reached : 0,
-      replayed: view.way?.replayOver(state.scenario) ?? null,
-      ...(tape && checkpointState(tape, state)),
+      reached: view.seek ? view.reached : 0,
+      replayed: view.seek?.replayOver(state.scenario) ?? null,
+      ...(checkpoint && checkpointState(checkpoint, state)),
     });
   }
 }

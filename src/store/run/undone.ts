@@ -27,7 +27,7 @@ export function undoneNotice(interventions: readonly Intervention[]): Notice {
     return { key: 'undone', parameters: { kind }, action: 'redo' };
   }
   if (needsFaultNotice(act)) {
-    return { key: 'undone', parameters: { kind: 'other' }, action: 'redo', hand: act };
+    return { key: 'undone', parameters: { kind: 'other' }, action: 'redo', intervention: act };
   }
   return { key: 'undone', parameters: about(act), action: 'redo' };
 }

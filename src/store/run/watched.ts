@@ -2,8 +2,8 @@
 import type { State } from '../state/state.ts';
 
 /** True if the opening advances one hop per press, by request or because of reduced motion. */
-export const isHopByHop = ({ beat, reducedMotion }: State): boolean =>
-  beat !== null && reducedMotion;
+export const isHopByHop = ({ openingStep, reducedMotion }: State): boolean =>
+  openingStep !== null && reducedMotion;
 
 interface Watched {
   readonly feed: boolean;

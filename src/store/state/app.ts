@@ -1,6 +1,6 @@
 /**
  * The app's interface to the UI: a vanilla store, its actions, and a frame stream that renderers read without
- * going through the store. React uses `useStore(app.store, state => state.beat)` and `app.actions.pay(...)`.
+ * going through the store. React uses `useStore(app.store, state => state.openingStep)` and `app.actions.pay(...)`.
  */
 import type { StoreApi } from 'zustand/vanilla';
 import type { Frame } from '../../worker/shared/frame.ts';
@@ -19,8 +19,8 @@ export interface App {
   readonly frame: () => Frame | null;
   /** Calls `listener` with each new frame, at most once per animation frame. Returns an unsubscribe function. */
   readonly onFrame: (listener: (frame: Frame) => void) => () => void;
-  /** One App per compared run in `State.lanes`. */
-  readonly lanes: () => readonly App[];
+  /** One App per compared run in `State.comparedRuns`. */
+  readonly comparedApps: () => readonly App[];
   /** Starts the clock and the worker. */
   readonly start: () => void;
   /** Saves the run, the playhead and the preferences. */

@@ -29,8 +29,8 @@ export const isPlayground = ({ scenario }: State['run']): boolean =>
   typeof scenario === 'string' && Object.hasOwn(PLAYGROUNDS, scenario);
 
 /** The current playground map. Null in the opening, a lesson, a system or a custom scenario. */
-export function playgroundOf({ run, beat, lesson }: State): Playground | null {
-  return isPlayground(run) && beat === null && lesson === null
+export function playgroundOf({ run, openingStep, lesson }: State): Playground | null {
+  return isPlayground(run) && openingStep === null && lesson === null
     ? (run.scenario as Playground)
     : null;
 }

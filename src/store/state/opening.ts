@@ -1,8 +1,8 @@
 /** State types of the guided opening: its prompts and the facts of its run. */
 import type { FoundViolation, Outcome, Why } from '../../engine/index.ts';
 
-/** Beats of the opening, in order. `State.beat` is null in free play. */
-export type Beat =
+/** Steps of the opening, in order. `State.openingStep` is null in free play. */
+export type OpeningStepId =
   | 'hello' // one wallet, two phones, five replicas, all idle
   | 'agree' // Asha pays 100, the replicas agree, Ravi reads
   | 'cut' // prompts for the cut (gesture 1)
@@ -16,7 +16,7 @@ export type Beat =
   | 'settled' // the replicas converge; one payment is lost
   | 'end'; //     the end card
 
-/** The action that a beat prompts for with its primary button. Null means it advances by itself. */
+/** The action that a step prompts for with its primary button. Null means it advances by itself. */
 export type OpeningPrompt =
   | 'cut' // draw the cut, or press `Cut it for me`
   | 'pay' // make Asha's Rs 400 payment
@@ -65,8 +65,8 @@ export interface OpeningFacts {
 
 /** Progress of the opening. All null in free play. */
 export interface OpeningState {
-  readonly beat: Beat | null;
-  /** The current prompt. Meaningful only while `beat` is set. */
+  readonly openingStep: OpeningStepId | null;
+  /** The current prompt. Meaningful only while `openingStep` is set. */
   readonly asked: OpeningPrompt | null;
   /** The opening's facts so far; null in free play. */
   readonly facts: OpeningFacts | null;
@@ -76,7 +76,7 @@ export interface OpeningState {
 
 /** Actions that start, advance and exit the opening. */
 export interface OpeningActions {
-  /** Presses the beat's primary button (also bound to Enter). */
+  /** Presses the step's primary button (also bound to Enter). */
   readonly proceed: () => void;
   readonly skipOpening: () => void;
   readonly startOpening: () => void;

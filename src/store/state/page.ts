@@ -14,7 +14,7 @@ export interface Notice {
   readonly action?: 'undo' | 'redo' | 'play' | 'start-again' | 'cut-for-me';
   readonly fibre?: string;
   /** The intervention that the notice describes. Its text is lazy-loaded with "Break more". */
-  readonly hand?: UntimedIntervention;
+  readonly intervention?: UntimedIntervention;
 }
 
 /** The moment that "See why" shows on the map: how an operation missed a payment. */

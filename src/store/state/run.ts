@@ -38,7 +38,7 @@ export interface RunState {
   readonly canUndo: boolean;
   readonly canRedo: boolean;
   /** The runs compared side by side with the current one, in display order. */
-  readonly lanes: readonly Run[];
+  readonly comparedRuns: readonly Run[];
 }
 
 /** Actions that change the run. */
@@ -48,7 +48,7 @@ export interface RunActions {
   readonly heal: (fibres: readonly string[]) => void;
   readonly repairAll: () => void;
   /** Applies any other intervention at the playhead. A no-op is rejected with a notice. */
-  readonly hand: (hand: UntimedIntervention) => void;
+  readonly intervene: (intervention: UntimedIntervention) => void;
   /** Writes an amount to the focused key: a payment, a like or an announcement, by data type. */
   readonly pay: (client: string, amount: number) => void;
   /** Writes a non-numeric change, such as adding a list item or a line of text. */

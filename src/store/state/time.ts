@@ -66,7 +66,7 @@ export interface TimeState {
   /** Saved branches, newest last. */
   readonly branches: readonly Branch[];
   /** Null until the time machine is first used. */
-  readonly travels: TimelineResults | null;
+  readonly timelineResults: TimelineResults | null;
   /** The playhead before the user seeked back, or null if they have not. */
   readonly cameFrom: Micros | null;
 }
@@ -78,7 +78,7 @@ export interface TimeActions {
   /** Seeks to a time and pauses there. Never changes the run. */
   readonly look: (time: Micros) => void;
   /** Steps through the run, and opens, names and compares saved branches. */
-  readonly travel: (trip: TimelineRequest) => void;
+  readonly requestTimeline: (trip: TimelineRequest) => void;
   /** Returns from the moment that "See why" showed. */
   readonly leaveMoment: () => void;
   /** Cancels the pending seek or load and continues with what is on screen. */

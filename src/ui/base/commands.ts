@@ -58,7 +58,7 @@ const cuts =
   ({ app: { store, actions } }) => {
     const { scenario } = store.getState();
     const cut = scenario.cuts[index];
-    if (cut?.oneWay) actions.hand(oneWayCutBlock(scenario, cut));
+    if (cut?.oneWay) actions.intervene(oneWayCutBlock(scenario, cut));
     else if (cut) actions.cut(cut.fibres, cut.where);
     return cut !== undefined;
   };
@@ -77,7 +77,7 @@ const pays =
 const steps =
   (direction: 1 | -1): KeyHandler =>
   ({ app: { actions } }) =>
-    actions.travel({ kind: 'step', by: 'decision', direction });
+    actions.requestTimeline({ kind: 'step', by: 'decision', direction });
 
 function nextMode({ app: { store, actions } }: KeyContext): void {
   const state = store.getState();

@@ -58,13 +58,14 @@ export function offeredAmount(
   client: string,
   index: number,
 ): number {
-  const { lanes, scenario } = store.getState();
+  const { comparedRuns, scenario } = store.getState();
   const { kept: valueKind, addsUp } = focusOf(scenario);
   const all = amountsFor({ store });
   // Ignore an amount that was chosen for another kind of value.
   const chosen = all.find((each) => each === screen.amounts[client]);
   const wanted = chosen ?? all[FIRST[index] ?? 1] ?? 1;
-  if (lanes.length === 0 || chosen !== undefined || valueKind !== 'rupees' || addsUp) return wanted;
+  if (comparedRuns.length === 0 || chosen !== undefined || valueKind !== 'rupees' || addsUp)
+    return wanted;
   const owner = scenario.clients.find(({ id }) => id === client);
   const slots = Object.entries(scenario.services).flatMap(([id, { hosts }]) =>
     hosts.map((host) => id === owner?.service && host === owner.host),

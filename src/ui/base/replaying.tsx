@@ -8,7 +8,7 @@ export function Replaying() {
   const actions = useActions();
   const [replaying, reached, to] = useApp(
     useShallow((state) => [
-      state.beat === null && state.reached > 0 ? state.replaying : null,
+      state.openingStep === null && state.reached > 0 ? state.replaying : null,
       state.reached,
       state.playhead,
     ]),

@@ -27,7 +27,7 @@ export interface Screen {
   /** True in presenter view, which enlarges everything. */
   readonly room: boolean;
   /** Result of the presentation remote's last step, shown in place of the caption. */
-  readonly told: string | null;
+  readonly captionOverride: string | null;
   /** True while the user draws a cut on the map. The map must not move meanwhile. */
   readonly drawing: boolean;
   readonly aim: FaultSelection;
@@ -76,7 +76,7 @@ export function createScreen(): StoreApi<Screen> {
   return createStore<Screen>(() => ({
     amounts: {},
     room: false,
-    told: null,
+    captionOverride: null,
     section: 'none',
     view: WHOLE,
     cards: ['', ''],

@@ -4,7 +4,7 @@ import type { ShellContext } from './context.ts';
 
 export function toggleSideBySide(app: App, system?: ShellContext['system']): void {
   const { compare, cannotOpen } = app.actions;
-  if (app.store.getState().lanes.length > 0) compare([]);
+  if (app.store.getState().comparedRuns.length > 0) compare([]);
   // The mode-switching code is lazy-loaded on the first press.
   else
     import('./compare-modes.ts').then(

@@ -20,21 +20,24 @@ export const formatReading = ({ unit }: NamedReading, value: number | null): str
 
 /** Has the worker keep these requests up to date while the component is mounted. */
 function useWanted(requests: readonly string[]): void {
-  const { travel } = useActions();
+  const { requestTimeline } = useActions();
   const json = JSON.stringify(requests);
   useEffect(() => {
     const readings = JSON.parse(json) as string[];
     if (readings.length === 0) return undefined;
-    travel({ kind: 'readings', readings, wanted: true });
-    return () => travel({ kind: 'readings', readings, wanted: false });
-  }, [travel, json]);
+    requestTimeline({ kind: 'readings', readings, wanted: true });
+    return () => requestTimeline({ kind: 'readings', readings, wanted: false });
+  }, [requestTimeline, json]);
 }
 
 /** The cases behind a reading, at the playhead. Null until they are found. */
 export function useCases(reading: NamedReading | undefined): readonly CaseGroup[] | null {
   const request = JSON.stringify({ casesOf: reading });
   useWanted(reading ? [request] : []);
-  return useApp(({ travels }) => (travels?.readings && travels.cases?.[request]) ?? null);
+  return useApp(
+    ({ timelineResults }) =>
+      (timelineResults?.readings && timelineResults.cases?.[request]) ?? null,
+  );
 }
 
 /** The values of the readings with these names, by default the system's, at the playhead. Null until all are measured. */
@@ -45,7 +48,7 @@ export function useReadings(names: readonly string[], among?: Readings): Values 
   const request = JSON.stringify(known.map((name) => [name, JSON.stringify(readings[name])]));
   const entries = useMemo(() => JSON.parse(request) as [string, string][], [request]);
   useWanted(entries.map(([, json]) => json));
-  const measured = useApp(({ travels }) => travels?.readings);
+  const measured = useApp(({ timelineResults }) => timelineResults?.readings);
   return useMemo(
     () =>
       entries.every(([, json]) => measured?.[json] !== undefined)

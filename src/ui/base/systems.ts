@@ -6,9 +6,12 @@ import { useApp, useShell } from './context.ts';
 export function useSystems(): readonly App[] {
   const shell = useShell();
   const app = shell.page ?? shell.app;
-  const comparedRuns = useApp((state) => state.lanes);
-  // `app.lanes()` changes only when the store's list of compared runs changes.
-  return useMemo(() => [app, ...(comparedRuns.length > 0 ? app.lanes() : [])], [app, comparedRuns]);
+  const comparedRuns = useApp((state) => state.comparedRuns);
+  // `app.comparedApps()` changes only when the store's list of compared runs changes.
+  return useMemo(
+    () => [app, ...(comparedRuns.length > 0 ? app.comparedApps() : [])],
+    [app, comparedRuns],
+  );
 }
 
 /** Selects a value from all systems' stores and updates when any changes. `select` must return a stable value. */

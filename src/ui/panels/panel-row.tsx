@@ -20,7 +20,7 @@ export function PanelRow(props: {
 }) {
   const { panel } = props;
   const { app, language } = useShell();
-  const opening = useApp((state) => state.beat !== null);
+  const opening = useApp((state) => state.openingStep !== null);
   if (descriptorOf(panel).freePlayOnly && opening) return null;
   const { title, means } = panelLabel(panel, language);
   const open = () => {

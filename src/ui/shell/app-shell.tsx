@@ -29,7 +29,7 @@ import { OPENING_SCENARIO } from '../../store/run/first-run.ts';
 import { focusOf } from '../../store/run/focus.ts';
 import { isAsShipped } from '../../engine/index.ts';
 import { isModeless } from '../../store/state/panels.ts';
-import type { Beat, State } from '../../store/state/state.ts';
+import type { OpeningStepId, State } from '../../store/state/state.ts';
 import './shell.css';
 import './live-column.css';
 import './landscape.css';
@@ -72,7 +72,7 @@ const loadBugBanner: Load<ComponentType> = async () =>
 /** Lazy-loads the injected-bug banner when a bug is enabled, or when compared runs might have one. */
 function BugBannerSlot() {
   const wanted = useApp(
-    ({ scenario, lanes }) => lanes.length > 0 || enabledBugs(scenario).length > 0,
+    ({ scenario, comparedRuns }) => comparedRuns.length > 0 || enabledBugs(scenario).length > 0,
   );
   const BugBannerComponent = useLazy(wanted ? loadBugBanner : null, useActions().cannotOpen);
   return BugBannerComponent && createElement(BugBannerComponent);
@@ -102,7 +102,7 @@ const loadEnd: Load<ComponentType> = async () => (await import('../page/end/end-
 /** Lazy-loads the end card during the opening's slow repair step. If loading fails, skips to free play. */
 function EndPlace() {
   const actions = useActions();
-  const beat = useApp((state) => state.beat);
+  const beat = useApp((state) => state.openingStep);
   const [isMissing, setMissing] = useState(false);
   const near = beat === 'repair' || beat === 'settled' || beat === 'end';
   const EndCard = useLazy(
@@ -120,7 +120,9 @@ const loadPlate: Load<ComponentType> = async () => (await import('../page/system
 
 /** Lazy-loads the plate that suggests things to try, for any scenario except the opening's. */
 function SystemPlace() {
-  const wanted = useApp(({ beat, run }) => beat === null && run.scenario !== OPENING_SCENARIO);
+  const wanted = useApp(
+    ({ openingStep, run }) => openingStep === null && run.scenario !== OPENING_SCENARIO,
+  );
   const Plate = useLazy(wanted ? loadPlate : null);
   return <div className="system-place">{wanted && Plate && createElement(Plate)}</div>;
 }
@@ -153,31 +155,37 @@ function useLesson() {
   return { lesson: learning && loaded, awaited: learning && !loaded && !failed };
 }
 
-const BEFORE_VERDICT: readonly (Beat | null)[] = ['hello', 'agree', 'cut', 'parted', 'ask'];
-const BEFORE_MODE_CHOICE: readonly (Beat | null)[] = [...BEFORE_VERDICT, 'refused'];
+const BEFORE_VERDICT: readonly (OpeningStepId | null)[] = [
+  'hello',
+  'agree',
+  'cut',
+  'parted',
+  'ask',
+];
+const BEFORE_MODE_CHOICE: readonly (OpeningStepId | null)[] = [...BEFORE_VERDICT, 'refused'];
 
 /** Returns which parts the opening has revealed so far. The verdict appears with Ravi's reply. */
-function revealedParts({ beat, facts }: State): {
+function revealedParts({ openingStep, facts }: State): {
   readonly rule: boolean;
   readonly verdict: boolean;
 } {
-  const answered = beat !== 'refused' || (facts?.ravi?.outcome ?? null) !== null;
+  const answered = openingStep !== 'refused' || (facts?.ravi?.outcome ?? null) !== null;
   return {
-    rule: !BEFORE_MODE_CHOICE.includes(beat),
-    verdict: !BEFORE_VERDICT.includes(beat) && answered,
+    rule: !BEFORE_MODE_CHOICE.includes(openingStep),
+    verdict: !BEFORE_VERDICT.includes(openingStep) && answered,
   };
 }
 
 function MainArea({ map }: { readonly map: ReactNode }) {
   const words = useMessages();
   const { still, wordless } = useShell();
-  const beat = useApp((state) => state.beat);
+  const beat = useApp((state) => state.openingStep);
   const rewinding = useApp((state) => state.rewinding);
   // A modeless panel covers the column, so nothing in the column may take focus.
   const covered = useApp(({ panel }) => isModeless(panel));
   const revealed = useApp(useShallow(revealedParts));
   const replaying = useApp((state) => state.replaying);
-  const comparing = useApp((state) => state.lanes.length > 0);
+  const comparing = useApp((state) => state.comparedRuns.length > 0);
   const beside = useLazy(comparing ? loadComparisonView : null, useActions().cannotOpen);
   const { lesson, awaited } = useLesson();
   const isLive = beat === null;

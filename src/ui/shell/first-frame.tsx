@@ -28,7 +28,7 @@ const STILLS = [
 ] as const;
 
 function stillShell(): ShellContext {
-  const state: State = { ...initialState(NOTHING_SAVED, false), beat: 'hello' };
+  const state: State = { ...initialState(NOTHING_SAVED, false), openingStep: 'hello' };
   const app: App = {
     store: createStore<State>(() => state),
     // No action can run before the script loads; early-presses.ts records clicks until then.
@@ -36,7 +36,7 @@ function stillShell(): ShellContext {
     storage: { getItem: () => null, setItem: () => undefined },
     frame: () => null,
     onFrame: () => () => undefined,
-    lanes: () => [],
+    comparedApps: () => [],
     start: () => undefined,
     stop: () => undefined,
     save: () => undefined,

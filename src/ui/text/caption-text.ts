@@ -27,7 +27,7 @@ export interface CaptionText {
 
 type CaptionState = Pick<
   State,
-  | 'beat'
+  | 'openingStep'
   | 'asked'
   | 'facts'
   | 'slice'
@@ -48,10 +48,10 @@ export const plainCaption = (main: string, small: string | null = null): Caption
 
 /** Returns the current caption, for both the opening and free play. */
 export function captionText(words: Messages, state: CaptionState): CaptionText {
-  if (state.beat === null) return freeText(words, state);
+  if (state.openingStep === null) return freeText(words, state);
   const { opening } = words;
   const { facts } = state;
-  switch (state.beat) {
+  switch (state.openingStep) {
     case 'hello':
       return plainCaption(opening.hello);
     case 'agree':

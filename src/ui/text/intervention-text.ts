@@ -14,7 +14,7 @@ type InterventionStatus = 'done' | 'nothing' | 'undone';
 /** Returns the text of a notice about an intervention, or null if this module has none for it. */
 export function interventionNoticeText(
   context: FaultTextContext,
-  { key, hand: intervention }: Notice,
+  { key, intervention }: Notice,
 ): string | null {
   if (!intervention) return null;
   switch (key) {

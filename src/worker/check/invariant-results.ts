@@ -16,7 +16,7 @@ export interface InvariantReport {
   /** History indices of the operations that show the first violation. */
   readonly operations: readonly number[];
   /** Details of those operations for an imported history; empty for a simulated run. */
-  readonly told: readonly ExplainedRecordOperation[];
+  readonly details: readonly ExplainedRecordOperation[];
 }
 
 export function invariantsOfRun(
@@ -42,7 +42,7 @@ function toReports(
       checked,
       first,
       operations,
-      told: describe(operations),
+      details: describe(operations),
     };
   });
 }

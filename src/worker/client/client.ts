@@ -1,5 +1,5 @@
 /**
- * The page's client for the engine worker. It holds the run's checkpoint (`tape`) and requests one frame at a
+ * The page's client for the engine worker. It holds the run's checkpoint and requests one frame at a
  * time. If the worker dies or is silent for two seconds of visible time, it starts another from the checkpoint.
  */
 import type { Micros, Run, Scenario } from '../../engine/index.ts';
@@ -28,7 +28,7 @@ const FREE: Cost = { ms: 0, operations: 0, until: 0 };
 interface Hosted {
   /** Unique per load, so that replies about a replaced run are ignored. */
   readonly runId: number;
-  tape: RunCheckpoint;
+  checkpoint: RunCheckpoint;
   /** True once a complete frame of this run has been shown. */
   shown: boolean;
   /** The scenario as first received. Reused for all of the run's checkpoints, so that the page need not re-render. */
@@ -74,13 +74,13 @@ export class EngineClient {
     this.connect();
   }
 
-  get tape(): RunCheckpoint | null {
-    return this.current?.tape ?? null;
+  get checkpoint(): RunCheckpoint | null {
+    return this.current?.checkpoint ?? null;
   }
 
   /** The checkpoint of the previous run, if that is still on screen. Otherwise null. */
-  get tapeBefore(): RunCheckpoint | null {
-    return this.before?.tape ?? null;
+  get previousCheckpoint(): RunCheckpoint | null {
+    return this.before?.checkpoint ?? null;
   }
 
   /** True once a complete frame of the current run has been shown. */
@@ -93,7 +93,7 @@ export class EngineClient {
   }
 
   /** True while an intervention, undo or redo awaits its reply. */
-  get acting(): boolean {
+  get intervening(): boolean {
     return this.question !== this.answered;
   }
 
@@ -102,8 +102,8 @@ export class EngineClient {
     return this.frameAsked || this.loading;
   }
 
-  /** Replaces the current run with the one in `tape`. */
-  load(tape: RunCheckpoint): void {
+  /** Replaces the current run with the one in `checkpoint`. */
+  load(checkpoint: RunCheckpoint): void {
     this.studies.clear();
     this.cost = FREE;
     if (!this.channel) {
@@ -111,7 +111,7 @@ export class EngineClient {
       this.connect();
     }
     const { current, before } = this;
-    if (before?.tape.run === tape.run) {
+    if (before?.checkpoint.run === checkpoint.run) {
       // The user went back before the new run finished loading, so resume the previous one.
       this.post({ type: 'drop', runId: this.runId });
       this.before = null;
@@ -119,15 +119,15 @@ export class EngineClient {
       return;
     }
     // Do not retain a run with an unacknowledged intervention: it would reappear if the run resumed.
-    const retain = this.isShown && !this.acting;
+    const retain = this.isShown && !this.intervening;
     if (current) this.post({ type: retain ? 'rest' : 'drop', runId: current.runId });
     if (retain) this.before = current;
-    this.send(tape);
+    this.send(checkpoint);
   }
 
   /** Loads another checkpoint of the same run, reusing the simulation up to where the interventions differ. */
-  retape(tape: RunCheckpoint): void {
-    this.send(tape, this.runId, this.current?.scenario);
+  reload(checkpoint: RunCheckpoint): void {
+    this.send(checkpoint, this.runId, this.current?.scenario);
   }
 
   /** Stops the worker from simulating ahead; it then simulates only for requested frames. */
@@ -139,13 +139,13 @@ export class EngineClient {
    * Brings a prefetched run on screen at this checkpoint. If `isShown`, the page already has its frame, and messages
    * wait for the next `watch` so that painting has the CPU. Otherwise the frame is requested at once.
    */
-  show(tape: RunCheckpoint, isShown: boolean): void {
+  show(checkpoint: RunCheckpoint, isShown: boolean): void {
     if (isShown) this.unsent ??= [];
     this.dropBefore();
     this.studies.clear();
-    this.retape(tape);
+    this.reload(checkpoint);
     if (isShown) this.hasShown();
-    else this.askFrame(tape.playhead, true);
+    else this.askFrame(checkpoint.playhead, true);
   }
 
   /**
@@ -153,7 +153,7 @@ export class EngineClient {
    * wanted.
    */
   ask(time: Micros, sought: boolean): boolean {
-    if (this.asking || this.acting || !this.channel) return false;
+    if (this.asking || this.intervening || !this.channel) return false;
     this.askFrame(time, sought);
     return true;
   }
@@ -167,18 +167,18 @@ export class EngineClient {
     this.post({ type: 'frame', runId, time, sought, spare }, transfer);
   }
 
-  act(time: Micros, requested: readonly UntimedIntervention[]): void {
+  intervene(time: Micros, requested: readonly UntimedIntervention[]): void {
     this.post({
-      type: 'act',
+      type: 'intervene',
       runId: this.runId,
       question: ++this.question,
       time,
-      hands: requested,
+      interventions: requested,
     });
   }
 
   /** Sends an undo, redo or repair-all, which need only a time. */
-  revise(type: 'undo' | 'redo' | 'mend', time: Micros): void {
+  revise(type: 'undo' | 'redo' | 'repair-all', time: Micros): void {
     this.post({ type, runId: this.runId, question: ++this.question, time });
   }
 
@@ -189,7 +189,7 @@ export class EngineClient {
 
   keepBranches(branches: readonly Branch[]): void {
     if (!this.current) return;
-    this.current.tape = { ...this.current.tape, branches };
+    this.current.checkpoint = { ...this.current.checkpoint, branches };
     this.post({ type: 'branches', runId: this.runId, branches });
   }
 
@@ -220,7 +220,7 @@ export class EngineClient {
     this.unsent = null;
     for (const args of unsent ?? []) this.post(...args);
     if (this.isShown) this.watchdog.ran(elapsedMs);
-    const isWaiting = this.asking || this.acting;
+    const isWaiting = this.asking || this.intervening;
     if (isWaiting && this.watchdog.timesOut(elapsedMs, this.cost.operations)) this.replace();
   }
 
@@ -271,9 +271,12 @@ export class EngineClient {
     this.post({ type: 'inspect', runId: this.runId, open });
   }
 
-  private send(tape: RunCheckpoint, from?: RunId, scenario?: Scenario): void {
+  private send(checkpoint: RunCheckpoint, from?: RunId, scenario?: Scenario): void {
     const runId = ++this.runs;
-    this.present({ runId, tape, shown: false, scenario }, { type: 'load', runId, tape, from });
+    this.present(
+      { runId, checkpoint, shown: false, scenario },
+      { type: 'load', runId, checkpoint, from },
+    );
   }
 
   private present(hosted: Hosted, message: ToWorker): void {
@@ -301,7 +304,7 @@ export class EngineClient {
     this.cost = FREE;
     this.before = null;
     if (!this.current) return;
-    this.send(this.current.tape);
+    this.send(this.current.checkpoint);
     for (const study of this.studies.values()) this.study(study);
     this.listener.onReplaced();
   }
@@ -328,11 +331,11 @@ export class EngineClient {
         this.cost = message.cost;
         this.listener.onReached(message.time, message.metrics);
         return;
-      case 'acted':
+      case 'intervened':
         if (message.question !== this.question) return;
         this.answered = this.question;
-        if (!message.acted.refusal) current.tape = message.acted.tape;
-        this.listener.onActed(message.acted);
+        if (!message.result.refusal) current.checkpoint = message.result.checkpoint;
+        this.listener.onIntervened(message.result);
         return;
       case 'found':
         this.studies.delete(
@@ -357,8 +360,8 @@ export class EngineClient {
     if (message.outlook.until >= frame.time + AHEAD || this.watchdog.hasRunLong)
       this.watchdog.recovered();
     this.spare = message.block;
-    const frontier = Math.max(current.tape.frontier, frame.time);
-    current.tape = { ...current.tape, playhead: frame.time, frontier };
+    const frontier = Math.max(current.checkpoint.frontier, frame.time);
+    current.checkpoint = { ...current.checkpoint, playhead: frame.time, frontier };
     if (message.settled) this.hasShown();
     // Drop log and inspector data that was in flight when its panel closed.
     if (message.feed && this.watching.feed) this.listener.onFeed(this.feed.unpack(message.feed));

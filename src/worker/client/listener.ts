@@ -1,7 +1,12 @@
 /** Callbacks through which `EngineClient` reports a run's events to the page. */
 import type { Micros, Scenario } from '../../engine/index.ts';
 import type { Frame } from '../shared/frame.ts';
-import type { Acted, RunFailure, RunQueryResult, Outlook } from '../shared/messages.ts';
+import type {
+  InterventionResult,
+  RunFailure,
+  RunQueryResult,
+  Outlook,
+} from '../shared/messages.ts';
 import type { Metrics } from '../shared/metrics.ts';
 import type { Feed, ServiceInspection, RunSummary } from '../shared/slice-types.ts';
 
@@ -11,7 +16,7 @@ export interface EngineListener {
   readonly onSlice: (slice: RunSummary) => void;
   readonly onFeed: (feed: Feed) => void;
   readonly onInside: (inside: ServiceInspection) => void;
-  readonly onActed: (acted: Acted) => void;
+  readonly onIntervened: (result: InterventionResult) => void;
   /** Reports progress while seeking: the simulation has reached `time`, but not yet the target. */
   readonly onReached: (time: Micros, metrics?: Metrics) => void;
   /** Delivers the result of a query about the current run. */

@@ -14,7 +14,7 @@ bell.port1.addEventListener('message', () => ring?.());
 bell.port1.start();
 
 const hear = openMailbox({
-  fetchJudged: async () => (await import('./full-engine.ts')).createSimulation,
+  loadFullEngine: async () => (await import('./full-engine.ts')).createSimulation,
   studies: (then) => {
     import('./queries.ts').then(({ QueryRunner }) => then(QueryRunner)).catch(() => then(null));
   },

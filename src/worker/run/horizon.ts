@@ -78,9 +78,9 @@ export class Horizon {
     if (now >= this.leadersSeenAt + LEADERS_EVERY && this.findLeaders(simulation)) {
       this.otherMoments.add(now);
     }
-    const acted = this.nextRequest;
+    const result = this.nextRequest;
     while ((this.requestTimes[this.nextRequest] ?? Infinity) <= now) this.nextRequest++;
-    if (acted !== this.nextRequest) this.findOperations(simulation);
+    if (result !== this.nextRequest) this.findOperations(simulation);
     this.closeOperations(simulation);
     if (this.open.size > 0) this.watchUntil = now + AFTERMATH;
     if (now <= this.watchUntil) this.watchFlights(simulation);
@@ -92,10 +92,12 @@ export class Horizon {
     const flights = userOps.size > 0 ? shown.flights(0) : [];
     return {
       until,
-      handOpen: [...userOps.values()].some((record) => record.outcome === null),
-      handMoves: flights.some((f) => f.fate === 'flying' && servesUserOperation(f, userOps)),
+      userOperationOpen: [...userOps.values()].some((record) => record.outcome === null),
+      userMessageInFlight: flights.some(
+        (f) => f.fate === 'flying' && servesUserOperation(f, userOps),
+      ),
       nextMoment: this.next(shown.now),
-      nextHand: this.nextUserMoment(shown.now),
+      nextUserMoment: this.nextUserMoment(shown.now),
     };
   }
 

@@ -18,7 +18,7 @@ type CreateSimulation = (run: Run) => Simulation;
 
 export interface MailboxPorts extends Omit<ServePorts, 'createSimulation'> {
   /** Loads the full engine's `createSimulation`. Called again by the next load if it fails. */
-  readonly fetchJudged: () => Promise<CreateSimulation>;
+  readonly loadFullEngine: () => Promise<CreateSimulation>;
 }
 
 /** Returns the handler for messages from the page. */
@@ -46,7 +46,7 @@ export function openMailbox(ports: MailboxPorts): (message: ToWorker) => void {
     post({ type: 'fetching', runId });
     let failure = '';
     try {
-      fullEngine = await ports.fetchJudged();
+      fullEngine = await ports.loadFullEngine();
     } catch (error) {
       failure = String(error);
     }
@@ -58,7 +58,7 @@ export function openMailbox(ports: MailboxPorts): (message: ToWorker) => void {
 
   const fetchAhead = async (): Promise<void> => {
     try {
-      fullEngine = await ports.fetchJudged();
+      fullEngine = await ports.loadFullEngine();
     } catch {
       // Ignore the error. A run that needs the engine will retry and report it.
     }
@@ -76,18 +76,18 @@ export function openMailbox(ports: MailboxPorts): (message: ToWorker) => void {
 }
 
 const breaksSomething = (message: ToWorker): boolean =>
-  message.type === 'act' && message.hands.some(({ kind }) => kind !== 'invoke');
+  message.type === 'intervene' && message.interventions.some(({ kind }) => kind !== 'invoke');
 
 function needsMore(message: ToWorker): boolean {
   if (message.type === 'load') {
     // Undone interventions count too, because they may be redone.
     return (
-      message.tape.undone.flat().some(interventionNeedsFullEngine) ||
-      needsFullEngine(message.tape.run)
+      message.checkpoint.undone.flat().some(interventionNeedsFullEngine) ||
+      needsFullEngine(message.checkpoint.run)
     );
   }
   if (message.type === 'adopt') return message.interventions.some(interventionNeedsFullEngine);
-  return message.type === 'act' && message.hands.some(interventionNeedsFullEngine);
+  return message.type === 'intervene' && message.interventions.some(interventionNeedsFullEngine);
 }
 
 /**

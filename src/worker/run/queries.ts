@@ -58,12 +58,12 @@ export class QueryRunner {
 
   begin(query: RunQuery): void {
     if (query.kind === 'no-step') this.jobs.delete('step');
-    else this.jobs.set(query.kind, { run: this.host.tape.run, work: this.answer(query) });
+    else this.jobs.set(query.kind, { run: this.host.checkpoint.run, work: this.answer(query) });
   }
 
   /** Works on the pending queries for about `budgetMs`. Returns false when none is left. */
   work(budgetMs: number): boolean {
-    const { run } = this.host.tape;
+    const { run } = this.host.checkpoint;
     for (const [kind, job] of this.jobs) {
       let more = false;
       try {
@@ -94,20 +94,20 @@ export class QueryRunner {
     else if (query.kind === 'differ') yield* this.differ(query);
     else if (query.direction < 0) {
       const at = nextStep(stepsOf(this.host.ahead)[query.by], query.from, -1);
-      if (at === null) this.end(query, query.by === 'told' ? 0 : null);
+      if (at === null) this.end(query, query.by === 'narrated' ? 0 : null);
       else this.arrive(query, at, this.host.at(at));
     } else yield* this.stepOn(query);
   }
 
   private mark({ kind, edges }: Of<'marks'>): void {
-    const { ahead, tape } = this.host;
+    const { ahead, checkpoint } = this.host;
     // Start over if the run changed or is being resimulated from an earlier time.
-    if (this.marked?.run !== tape.run || ahead.now < this.marked.until) {
-      this.marked = { run: tape.run, steps: new StepKeeper(), until: 0 };
+    if (this.marked?.run !== checkpoint.run || ahead.now < this.marked.until) {
+      this.marked = { run: checkpoint.run, steps: new StepKeeper(), until: 0 };
     }
     this.marked.until = ahead.now;
     const steps = this.marked.steps.read(ahead);
-    const known = Math.min(ahead.now, tape.frontier);
+    const known = Math.min(ahead.now, checkpoint.frontier);
     this.report({ kind, edges, known, counts: stepCounts(steps, edges, known) });
   }
 
@@ -131,7 +131,7 @@ export class QueryRunner {
   private *stepOn(query: Of<'step'>): Work {
     const { by, from } = query;
     const { host } = this;
-    const end = host.tape.frontier + SEARCHED;
+    const end = host.checkpoint.frontier + SEARCHED;
     const reader = new StepReader();
     const known = nextStep(reader.read(host.ahead)[by], from, 1);
     if (known !== null) {
@@ -149,7 +149,7 @@ export class QueryRunner {
         return;
       }
     }
-    this.end(query, by === 'told' ? yield* this.rest(from, scout) : null);
+    this.end(query, by === 'narrated' ? yield* this.rest(from, scout) : null);
   }
 
   /** Returns the time from which no replica's value changes any more, at the latest `scout`'s time. */
@@ -184,9 +184,15 @@ export class QueryRunner {
 
   private *differ({ kind, branch, run, time }: Of<'differ'>): Work {
     if (this.other?.branch !== branch) {
-      const tape: RunCheckpoint = { run, playhead: time, frontier: time, branches: [], undone: [] };
+      const checkpoint: RunCheckpoint = {
+        run,
+        playhead: time,
+        frontier: time,
+        branches: [],
+        undone: [],
+      };
       // Use the full engine: the branch may need more of it than the displayed run does.
-      this.other = { branch, host: new RunHost(tape, { ...this.ports, createSimulation }) };
+      this.other = { branch, host: new RunHost(checkpoint, { ...this.ports, createSimulation }) };
     }
     const { host } = this.other;
     while (host.approach(time, HALT_MS) < time) yield;

@@ -29,7 +29,7 @@ import { PanelSampler } from './panel-sampler.ts';
 import { withFocus } from '../shared/focus.ts';
 import { repairInterventions } from '../shared/repair-all.ts';
 import type {
-  Acted,
+  InterventionResult,
   Cost,
   FrameAnswer,
   UntimedIntervention,
@@ -81,15 +81,15 @@ export class RunHost {
   private focus: Scenario['shown'] | null = null;
 
   /** Throws what `createSimulation` throws for a run that cannot be simulated. */
-  constructor(tape: RunCheckpoint, ports: HostPorts) {
+  constructor(checkpoint: RunCheckpoint, ports: HostPorts) {
     this.ports = ports;
-    this.run = tape.run;
-    this.branches = tape.branches;
-    this.undone = tape.undone;
-    this.frontier = tape.frontier;
-    this.begunAt = tape.playhead;
-    this.playhead = tape.playhead;
-    this.shown = ports.createSimulation({ ...tape.run, interventions: [] });
+    this.run = checkpoint.run;
+    this.branches = checkpoint.branches;
+    this.undone = checkpoint.undone;
+    this.frontier = checkpoint.frontier;
+    this.begunAt = checkpoint.playhead;
+    this.playhead = checkpoint.playhead;
+    this.shown = ports.createSimulation({ ...checkpoint.run, interventions: [] });
     this.keyframes = new Keyframes(this.shown);
     this.scout = this.shown.clone();
     this.restartHorizon();
@@ -99,7 +99,7 @@ export class RunHost {
     return this.shown.scenario;
   }
 
-  get tape(): RunCheckpoint {
+  get checkpoint(): RunCheckpoint {
     const { run, playhead, frontier, branches, undone } = this;
     return { run, playhead, frontier, branches, undone };
   }
@@ -205,7 +205,7 @@ export class RunHost {
    * Applies interventions just after `time`, forking the run if that is before the frontier. Those without effect
    * are dropped; the rest form one undo step.
    */
-  act(time: Micros, ...requested: readonly UntimedIntervention[]): Acted {
+  intervene(time: Micros, ...requested: readonly UntimedIntervention[]): InterventionResult {
     const now = Math.floor(time);
     const at = now + 1;
     if (requested.some(interventionNeedsFullEngine)) this.useFullEngine();
@@ -228,21 +228,21 @@ export class RunHost {
     changed.runUntil(at);
     this.keyframes.dropAfter(now);
     this.goOn(changed, at);
-    return { refusal: null, tape: this.tape };
+    return { refusal: null, checkpoint: this.checkpoint };
   }
 
   /** Repairs all faults active at `time`, as read from the simulation rather than from a rendered frame. */
-  mend(time: Micros): Acted {
+  repairAll(time: Micros): InterventionResult {
     this.show(Math.floor(time));
-    return this.act(time, ...repairInterventions(this.shown));
+    return this.intervene(time, ...repairInterventions(this.shown));
   }
 
   /** Undoes the last intervention, staying at `time`. If it had forked the run, returns to the previous branch. */
-  undo(time: Micros): Acted {
+  undo(time: Micros): InterventionResult {
     const group = lastUndoGroup(this.run.interventions);
     const [first] = group;
     if (!first) return this.refused({ kind: 'changes-nothing' });
-    const ended = endedBy(group, this.tape);
+    const ended = endedBy(group, this.checkpoint);
     this.leaveBranch(Math.floor(time));
     this.undone = [...this.undone, group];
     const requested = ended?.run.interventions ?? this.run.interventions.slice(0, -group.length);
@@ -250,7 +250,7 @@ export class RunHost {
   }
 
   /** Reapplies the last undone intervention at its original time, forking the run as it did before. */
-  redo(time: Micros): Acted {
+  redo(time: Micros): InterventionResult {
     const group = this.undone.at(-1) ?? [];
     const [first] = group;
     if (!first) return this.refused({ kind: 'changes-nothing' });
@@ -263,7 +263,7 @@ export class RunHost {
   }
 
   /** Replaces the run's interventions, reusing the simulation up to the first difference. */
-  adopt(time: Micros, interventions: readonly Intervention[]): Acted {
+  adopt(time: Micros, interventions: readonly Intervention[]): InterventionResult {
     const now = Math.floor(time);
     if (interventions.some(interventionNeedsFullEngine)) this.useFullEngine();
     const same = Math.min(now, sameUntil(this.run.interventions, interventions));
@@ -272,7 +272,7 @@ export class RunHost {
     this.undone = [];
     this.keyframes.dropAfter(same);
     this.goOn(this.latest(same).clone(), now);
-    return { refusal: null, tape: this.tape };
+    return { refusal: null, checkpoint: this.checkpoint };
   }
 
   /** True if this host can simulate `run`: it differs only in interventions, and the loaded engine supports them. */
@@ -282,16 +282,16 @@ export class RunHost {
   }
 
   /** Switches to another checkpoint of this run, reusing the simulation up to the first differing intervention. */
-  take(tape: RunCheckpoint): void {
-    const same = sameUntil(this.run.interventions, tape.run.interventions);
-    this.run = tape.run;
+  take(checkpoint: RunCheckpoint): void {
+    const same = sameUntil(this.run.interventions, checkpoint.run.interventions);
+    this.run = checkpoint.run;
     this.keyframes.dropAfter(same);
-    if (this.scout.now > same) this.goOn(this.latest(same).clone(), tape.playhead);
+    if (this.scout.now > same) this.goOn(this.latest(same).clone(), checkpoint.playhead);
     else this.restartHorizon();
-    this.playhead = this.begunAt = tape.playhead;
-    this.branches = tape.branches;
-    this.undone = tape.undone;
-    this.frontier = tape.frontier;
+    this.playhead = this.begunAt = checkpoint.playhead;
+    this.branches = checkpoint.branches;
+    this.undone = checkpoint.undone;
+    this.frontier = checkpoint.frontier;
     // Reset the per-listener state: the new listener has received and requested nothing.
     this.slices = new SliceThrottle();
     this.focus = null;
@@ -327,14 +327,14 @@ export class RunHost {
     same: Micros,
     time: Micros,
     shownUntil: Micros = 0,
-  ): Acted {
+  ): InterventionResult {
     const now = Math.floor(time);
     if (interventions.some(interventionNeedsFullEngine)) this.useFullEngine();
     this.run = { ...this.run, interventions };
     this.keyframes.dropAfter(same);
     this.goOn(this.keyframes.before(Math.min(same, now)).clone(), now);
     this.frontier = this.begunAt = Math.max(now, shownUntil);
-    return { refusal: null, tape: this.tape };
+    return { refusal: null, checkpoint: this.checkpoint };
   }
 
   /** Advances `scout` one step towards `target`. `beforeMs` is the wall time before; returns the wall time after. */
@@ -368,8 +368,8 @@ export class RunHost {
     this.horizon.restart(this.scout, [...this.scenario.timeline, ...this.run.interventions]);
   }
 
-  private refused(refusal: InterventionRefusal): Acted {
-    return { refusal, tape: this.tape };
+  private refused(refusal: InterventionRefusal): InterventionResult {
+    return { refusal, checkpoint: this.checkpoint };
   }
 
   /** Saves the current run as a branch if it was shown beyond `now` or has later interventions. */
@@ -379,7 +379,7 @@ export class RunHost {
   }
 
   private leaveBranch(leftAt: Micros): void {
-    this.branches = saveBranch(this.tape, leftAt);
+    this.branches = saveBranch(this.checkpoint, leftAt);
   }
 
   /** Brings `shown` to `time`, from its current time or from a keyframe, whichever is nearer. */

@@ -5,7 +5,7 @@
 import type { Run, Simulation } from '../../engine/index.ts';
 import { FeedSender } from '../shared/feed-delta.ts';
 import type {
-  Acted,
+  InterventionResult,
   RunQueryResult,
   FromWorker,
   RunId,
@@ -69,7 +69,7 @@ function answerFrame(
   if (senders) senders.progressMs = undefined;
   const frame = host.frame(time, FRAME_MS, spare ?? undefined);
   const transfer = frame.block.buffer instanceof ArrayBuffer ? [frame.block.buffer] : [];
-  const slice = (frame.slice && senders?.slices.pack(frame.slice, host.tape.run)) ?? null;
+  const slice = (frame.slice && senders?.slices.pack(frame.slice, host.checkpoint.run)) ?? null;
   const feed = (frame.feed && senders?.feed.pack(frame.feed)) ?? null;
   post({ type: 'frame', runId, ...frame, slice, feed, cost }, transfer);
 }
@@ -77,15 +77,15 @@ function answerFrame(
 type ChangeRequest = Extract<ToWorker, { readonly question: number }>;
 
 /** Applies an intervention, adopt, undo, redo or repair-all request to the host. */
-function applyChange(host: RunHost, request: ChangeRequest): Acted {
-  if (request.type === 'act') return host.act(request.time, ...request.hands);
+function applyChange(host: RunHost, request: ChangeRequest): InterventionResult {
+  if (request.type === 'intervene') return host.intervene(request.time, ...request.interventions);
   if (request.type === 'adopt') return host.adopt(request.time, request.interventions);
   return host[request.type](request.time);
 }
 
 function applyAndReply({ post }: ServePorts, host: RunHost, request: ChangeRequest): void {
   const { runId, question } = request;
-  post({ type: 'acted', runId, question, acted: applyChange(host, request) }, []);
+  post({ type: 'intervened', runId, question, result: applyChange(host, request) }, []);
 }
 
 /** Starts a query, lazy-loading the query code if necessary. */
@@ -107,9 +107,9 @@ function startQuery(
 }
 
 /** Returns a host for the checkpoint, reusing `known` and its simulation if it hosts the same run. */
-function hostOf(tape: RunCheckpoint, known: RunHost | undefined, ports: ServePorts): RunHost {
-  if (!known?.plays(tape.run)) return new RunHost(tape, ports);
-  known.take(tape);
+function hostOf(checkpoint: RunCheckpoint, known: RunHost | undefined, ports: ServePorts): RunHost {
+  if (!known?.plays(checkpoint.run)) return new RunHost(checkpoint, ports);
+  known.take(checkpoint);
   return known;
 }
 
@@ -175,10 +175,10 @@ export function serve(ports: ServePorts): (message: ToWorker) => void {
     ports.post({ type: 'loaded', runId, scenario: host.scenario }, []);
   };
 
-  const load = ({ runId, tape, from = runId }: ToWorker & { type: 'load' }): void => {
+  const load = ({ runId, checkpoint, from = runId }: ToWorker & { type: 'load' }): void => {
     const [known, previousSenders] = [hosts.get(from), senders.get(from)];
     drop(from);
-    present(runId, hostOf(tape, known, ports), previousSenders?.slices);
+    present(runId, hostOf(checkpoint, known, ports), previousSenders?.slices);
   };
 
   const answer = (host: RunHost, message: ToWorker): void => {
@@ -192,11 +192,11 @@ export function serve(ports: ServePorts): (message: ToWorker) => void {
       case 'inspect':
         updateSubscriptions(host, senders.get(runId), message);
         return;
-      case 'act':
+      case 'intervene':
       case 'adopt':
       case 'undo':
       case 'redo':
-      case 'mend':
+      case 'repair-all':
         applyAndReply(ports, host, message);
         return;
       case 'branches':

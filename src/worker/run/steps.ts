@@ -56,7 +56,7 @@ export class StepReader {
       ...found.filter(({ blame }) => isQuiet || history[blame]?.byHand).map(({ time }) => time),
       ...byHand,
     ];
-    return { event, decision, fault, contradiction, told: narrated };
+    return { event, decision, fault, contradiction, narrated };
   }
 }
 
@@ -70,7 +70,7 @@ export class StepKeeper {
     decision: [],
     fault: [],
     contradiction: [],
-    told: [],
+    narrated: [],
   };
 
   /** Returns the step times in ascending order. The next call appends to the same arrays. */

@@ -32,15 +32,18 @@ export function saveBranch(
 }
 
 /**
- * Returns the branch that the tape's newest interventions forked from: left at their time, and identical before
+ * Returns the branch that the checkpoint's newest interventions forked from: left at their time, and identical before
  * it. Undefined if they caused no fork.
  */
-export function endedBy(newest: readonly Intervention[], tape: RunCheckpoint): Branch | undefined {
-  const { run, branches } = tape;
+export function endedBy(
+  newest: readonly Intervention[],
+  checkpoint: RunCheckpoint,
+): Branch | undefined {
+  const { run, branches } = checkpoint;
   const interventions = run.interventions.slice(0, -newest.length);
   const leftAt = newest[0]!.at - 1;
   // Undo also creates branches; exclude those that contain an undone intervention.
-  const undone = [...tape.undone.flat(), ...newest];
+  const undone = [...checkpoint.undone.flat(), ...newest];
   return branches.findLast(
     (one) =>
       one.leftAt === leftAt &&

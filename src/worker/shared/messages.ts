@@ -50,7 +50,7 @@ export type ToWorker =
   | {
       readonly type: 'load';
       readonly runId: RunId;
-      readonly tape: RunCheckpoint;
+      readonly checkpoint: RunCheckpoint;
       readonly from?: RunId | undefined;
     }
   /**
@@ -65,16 +65,16 @@ export type ToWorker =
       readonly spare: Float64Array | null;
     }
   | {
-      readonly type: 'act';
+      readonly type: 'intervene';
       readonly runId: RunId;
       readonly question: number;
       readonly time: Micros;
       /** Interventions applied at the same time and undone together. */
-      readonly hands: readonly UntimedIntervention[];
+      readonly interventions: readonly UntimedIntervention[];
     }
   | {
-      /** `mend` repairs all faults active at `time`, as one undoable step. */
-      readonly type: 'undo' | 'redo' | 'mend';
+      /** `repair-all` repairs all faults active at `time`, as one undoable step. */
+      readonly type: 'undo' | 'redo' | 'repair-all';
       readonly runId: RunId;
       readonly question: number;
       readonly time: Micros;
@@ -173,13 +173,13 @@ export interface Outlook {
   /** How far the run is simulated. */
   readonly until: Micros;
   /** True if a user operation is in progress. */
-  readonly handOpen: boolean;
+  readonly userOperationOpen: boolean;
   /** True if a message of a user operation is in flight. */
-  readonly handMoves: boolean;
+  readonly userMessageInFlight: boolean;
   /** The next time at which something worth watching starts or ends, or null if none is known. */
   readonly nextMoment: Micros | null;
   /** The next such time that belongs to a user operation, or null. */
-  readonly nextHand: Micros | null;
+  readonly nextUserMoment: Micros | null;
 }
 
 /** The result of `RunHost.frame`: the run's state at one time. */
@@ -195,9 +195,9 @@ export interface FrameAnswer {
 }
 
 /** The result of an intervention, undo or redo. If `refusal` is set, nothing changed. */
-export interface Acted {
+export interface InterventionResult {
   readonly refusal: InterventionRefusal | null;
-  readonly tape: RunCheckpoint;
+  readonly checkpoint: RunCheckpoint;
 }
 
 /** Why a run failed: the simulation threw, or code that it needs failed to load. */
@@ -243,10 +243,10 @@ export type FromWorker =
       readonly metrics?: Metrics;
     }
   | {
-      readonly type: 'acted';
+      readonly type: 'intervened';
       readonly runId: RunId;
       readonly question: number;
-      readonly acted: Acted;
+      readonly result: InterventionResult;
     }
   | { readonly type: 'found'; readonly runId: RunId; readonly found: RunQueryResult }
   /** The worker is loading code for this run, and answers nothing else until that succeeds or fails. */
@@ -295,5 +295,5 @@ export interface Differences {
  */
 export type StepKind = 'event' | 'decision' | 'fault' | 'contradiction';
 
-/** A step kind, or `told`: what a presenter would narrate (replies, faults, violations and user interventions). */
-export type Stride = StepKind | 'told';
+/** A step kind, or `narrated`: what a presenter would narrate (replies, faults, violations and user interventions). */
+export type Stride = StepKind | 'narrated';

@@ -55,7 +55,7 @@ export function buildDiagram(log: RunLog, simulation: Simulation, filter: Diagra
     })),
     operations: asked.filter(({ outcome, finishedAt }) => outcome === null || finishedAt >= from),
     reaches: cones?.reaches ?? [],
-    told: chosen && detailsOf(known, simulation.replicas.length, chosen),
+    details: chosen && detailsOf(known, simulation.replicas.length, chosen),
     leftOut,
   };
 }

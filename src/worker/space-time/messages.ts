@@ -143,7 +143,7 @@ export interface Diagram {
   /** The operations of the clients that have a row. */
   readonly operations: readonly OperationRecord[];
   readonly reaches: readonly CausalRange[];
-  readonly told: MarkDetails | null;
+  readonly details: MarkDetails | null;
   readonly leftOut: LeftOut;
 }
 

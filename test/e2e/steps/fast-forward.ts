@@ -3,7 +3,7 @@ import { expect } from '@playwright/test';
 import type { Page } from '@playwright/test';
 import { OPENING_STEPS } from '../../../src/store/opening/opening-steps.ts';
 
-export const BEATS: readonly string[] = [...new Set(OPENING_STEPS.map(({ beat }) => beat))];
+export const BEATS: readonly string[] = [...new Set(OPENING_STEPS.map(({ id: beat }) => beat))];
 
 /**
  * Presses Enter until the opening reaches the step `beat`. The check and the press happen in one browser task, so

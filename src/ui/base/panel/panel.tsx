@@ -98,10 +98,10 @@ export function Panel(props: {
  */
 function SystemLabel() {
   const isComparing = useApp(
-    ({ lanes: comparedRuns, panel }) => comparedRuns.length > 0 && isOfOneRun(panel),
+    ({ comparedRuns, panel }) => comparedRuns.length > 0 && isOfOneRun(panel),
   );
   const { runIndex: n = 1 } = useShell();
-  const of = useApp(({ lanes: comparedRuns }) => comparedRuns.length + 1);
+  const of = useApp(({ comparedRuns }) => comparedRuns.length + 1);
   const text = useLazy(isComparing ? loadCompareMessages : null);
   return (
     isComparing && (

@@ -39,7 +39,7 @@ const loadBet: Load<ComponentType> = async () => (await import('./opening-bet.ts
 
 export function Bar() {
   const words = useMessages();
-  const opening = useApp((state) => state.beat !== null);
+  const opening = useApp((state) => state.openingStep !== null);
   const room = useScreen((state) => state.room);
   const view = useLazy(room ? loadPresenterView : null);
   const hopByHop = useApp(isHopByHop);
@@ -177,7 +177,7 @@ function FreeBar() {
   const canUndo = useApp((state) => state.canUndo);
   const broken = useEverySystem(isBroken);
   const { app, system } = useShell();
-  const beside = useApp((state) => state.lanes.length > 0);
+  const beside = useApp((state) => state.comparedRuns.length > 0);
   return (
     <>
       <PlayTool className="solid" />

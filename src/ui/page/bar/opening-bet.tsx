@@ -13,7 +13,7 @@ import { OutcomeMark } from '../../base/icons/icons.tsx';
 import './opening-bet.css';
 
 type Option = boolean | number;
-type OpeningState = Pick<State, 'beat' | 'asked' | 'facts'>;
+type OpeningState = Pick<State, 'openingStep' | 'asked' | 'facts'>;
 
 interface Bet {
   readonly ask: 'paid' | 'left';
@@ -23,21 +23,21 @@ interface Bet {
   readonly right: Option | null;
 }
 
-function betAt({ beat, asked, facts }: OpeningState): Bet | null {
+function betAt({ openingStep, asked, facts }: OpeningState): Bet | null {
   if (!facts) return null;
-  if (beat === 'refused') {
+  if (openingStep === 'refused') {
     const outcome = facts.asha?.outcome ?? null;
     // An unknown outcome counts as neither yes nor no.
     const right = outcome === null || outcome === 'unknown' ? null : outcome === 'ok';
     return { ask: 'paid', isOpen: outcome === null, options: [true, false], right };
   }
   const [before, raviAmount] = [facts.check?.left ?? null, facts.ravi?.amount];
-  if (beat === 'rule' || before === null || raviAmount === undefined) return null;
+  if (openingStep === 'rule' || before === null || raviAmount === undefined) return null;
   return {
     ask: 'left',
-    isOpen: beat === 'replay' || beat === 'verdict' || asked === 'repair',
+    isOpen: openingStep === 'replay' || openingStep === 'verdict' || asked === 'repair',
     options: [before - ASHA_AMOUNT - raviAmount, before - ASHA_AMOUNT, before - raviAmount],
-    right: beat === 'settled' ? facts.settled : null,
+    right: openingStep === 'settled' ? facts.settled : null,
   };
 }
 
@@ -45,7 +45,9 @@ const optionText = ({ bets }: Messages, option: Option): string =>
   typeof option === 'number' ? rupees(option) : option ? bets.yes : bets.no;
 
 export function OpeningBet() {
-  const bet = betAt(useApp(useShallow(({ beat, asked, facts }) => ({ beat, asked, facts }))));
+  const bet = betAt(
+    useApp(useShallow(({ openingStep, asked, facts }) => ({ openingStep, asked, facts }))),
+  );
   return bet && <BetQuestion key={bet.ask} {...bet} />;
 }
 

@@ -15,7 +15,7 @@ const unbroken = (sentence: string): string => sentence.replaceAll(' ₹', '\u00
 export function Caption() {
   const { words } = useShell();
   const ofFlow = useFlowCaption();
-  const override = useScreen((state) => state.told);
+  const override = useScreen((state) => state.captionOverride);
   const button = useScreen((state) => state.captionButton);
   const text = useApp(
     useShallow((state) => {
@@ -23,7 +23,7 @@ export function Caption() {
       return customText ? plainCaption(customText) : captionText(words, state);
     }),
   );
-  const opening = useApp((state) => state.beat !== null);
+  const opening = useApp((state) => state.openingStep !== null);
   // In free play there is no spare height, so a long caption is set smaller instead of taking a third line.
   const long = !opening && text.main.length > LONG;
   return (

@@ -42,7 +42,7 @@ function Hop({ inside }: { readonly inside: InsideMessages }) {
     [words, inside, scenario],
   );
   const setCaption = useCallback(
-    (text: string | null) => screen.setState({ told: text }),
+    (text: string | null) => screen.setState({ captionOverride: text }),
     [screen],
   );
   useEffect(() => () => setCaption(null), [setCaption]);

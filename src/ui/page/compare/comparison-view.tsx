@@ -32,11 +32,11 @@ export function ComparisonView({ says: text }: { readonly says: CompareMessages 
   const track = useRef<HTMLDivElement>(null);
   const [visibleIndex, setVisibleIndex] = useState(0);
   const [run, comparedRuns, branches] = useApp(
-    useShallow((state) => [state.run, state.lanes, state.branches]),
+    useShallow((state) => [state.run, state.comparedRuns, state.branches]),
   );
   const runs = [run, ...comparedRuns];
   const differ = runDifferences(runs);
-  const apps: readonly App[] = [app, ...app.lanes()];
+  const apps: readonly App[] = [app, ...app.comparedApps()];
   const go = (index: number) => {
     const column = track.current?.children[index];
     column?.scrollIntoView({ inline: 'start', block: 'nearest' });

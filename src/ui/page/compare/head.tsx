@@ -25,8 +25,8 @@ export function ComparisonHeader(props: {
   const shell = useShell();
   const { app } = shell;
   const choices = useComparedChoices();
-  const comparedRuns = useApp((state) => state.lanes);
-  const stepCaption = useScreen((state) => state.told);
+  const comparedRuns = useApp((state) => state.comparedRuns);
+  const stepCaption = useScreen((state) => state.captionOverride);
   // The presentation remote steps through the first system's events.
   const first = useEverySystem((apps) => systemNames(shell, statesOf(apps))[0]);
   // A difference is due to the mode only if interventions and delays are the same.
@@ -36,7 +36,7 @@ export function ComparisonHeader(props: {
   );
   const add = () => {
     const here = app.store.getState();
-    const beside = statesOf(app.lanes());
+    const beside = statesOf(app.comparedApps());
     const shown = [here, ...beside].map((state) => optionInForce(choices, state));
     const option = choices.options.find((each) => !shown.includes(each)) ?? choices.options.at(-1)!;
     actions.compare([...beside, runUnder(here, choices, option)]);

@@ -10,7 +10,7 @@ import { enterPresenterView } from '../../panels/presenter/presenter.ts';
 import './end-card.css';
 
 export function EndCard() {
-  const shown = useApp((state) => state.beat === 'end' && state.moment === null);
+  const shown = useApp((state) => state.openingStep === 'end' && state.moment === null);
   return shown ? <Card /> : null;
 }
 

@@ -26,7 +26,7 @@ export function PresenterView() {
   const words = useMessages();
   const text = useLazy(loadPresenterMessages);
   const catalogues = useLazy(loadCatalogues);
-  const free = useApp((state) => state.beat === null);
+  const free = useApp((state) => state.openingStep === null);
   const { system } = shell;
   useEffect(() => presenterStore.setState({ system }), [system]);
   return (
@@ -71,8 +71,8 @@ function StepCaption(props: { readonly says: PresenterMessages; readonly catalog
   const caption = guideCaption ?? stepped;
   useEffect(() => {
     // '' means that the next event is not known yet; do not claim that there is none.
-    screen.setState({ told: caption === '' ? null : caption });
-    return () => screen.setState({ told: null });
+    screen.setState({ captionOverride: caption === '' ? null : caption });
+    return () => screen.setState({ captionOverride: null });
   }, [screen, caption]);
   return null;
 }
@@ -99,10 +99,10 @@ function useGuideCaption(text: PresenterMessages): string | null {
   const texts = useLazy(loadTexts);
   return useApp(
     useShallow((state) => {
-      if (state.beat !== null && state.beat !== 'end') return null;
+      if (state.openingStep !== null && state.openingStep !== 'end') return null;
       if (shown.offered)
         return texts && demoStepText(shell, text, texts, nextDemoStep(shell, screen, shown));
-      if (state.beat !== null || said !== null) return said;
+      if (state.openingStep !== null || said !== null) return said;
       const price = priceOf(state, shown);
       return price && text.dailyPrice(price);
     }),

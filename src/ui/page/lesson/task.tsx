@@ -59,7 +59,7 @@ export function LessonTask(props: StepProps) {
               key={index}
               type="button"
               className="button quiet"
-              onClick={() => actions.hand(offer)}
+              onClick={() => actions.intervene(offer)}
             >
               {lessonActionText(context, scenario, offer)}
             </button>

@@ -6,7 +6,8 @@ import { WHOLE } from '../../../render/view.ts';
 import type { Screen } from '../../base/screen.ts';
 
 /** True for the opening steps that start zoomed out. The user may still zoom in during any step. */
-const needsWholeMap = ({ asked, beat }: State): boolean => asked === 'cut' || beat === 'hello';
+const needsWholeMap = ({ asked, openingStep }: State): boolean =>
+  asked === 'cut' || openingStep === 'hello';
 
 /** Subscribes to the store and returns the unsubscribe function. */
 export function autoResetZoom(app: App, screen: StoreApi<Screen>): () => void {
@@ -15,7 +16,7 @@ export function autoResetZoom(app: App, screen: StoreApi<Screen>): () => void {
       now.scenario !== before.scenario && now.scenario.name !== before.scenario.name;
     if (
       otherPlaces ||
-      (needsWholeMap(now) && (now.beat !== before.beat || now.asked !== before.asked))
+      (needsWholeMap(now) && (now.openingStep !== before.openingStep || now.asked !== before.asked))
     ) {
       screen.setState({ view: WHOLE });
     }

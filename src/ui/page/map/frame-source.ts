@@ -28,7 +28,7 @@ export function createFrameSource(
     // Time went backwards (seek, undo or mode change), so the lost-message crosses are obsolete.
     if (frame.time < last) epoch += 1;
     last = frame.time;
-    const { scenario, slice, speed, beat, playing } = app.store.getState();
+    const { scenario, slice, speed, openingStep, playing } = app.store.getState();
     if (slice.operations !== known) {
       known = slice.operations;
       operations = userOperationsById(known);
@@ -38,7 +38,7 @@ export function createFrameSource(
     // The opening has not introduced the protocols.
     // Where signs have tags, names would hide them: there only a pause shows names.
     const named =
-      beat === null && (!playing || (factor < 1 && !slice.flows && !slice.contributions));
+      openingStep === null && (!playing || (factor < 1 && !slice.flows && !slice.contributions));
     return {
       dots: dotsOf({ frame, scenario, operations, words, factor, named, said: customLabel }),
       epoch,

@@ -4,7 +4,7 @@ import type { ReplicaFrame } from '../../../store/state/app.ts';
 import { focusOf } from '../../../store/run/focus.ts';
 import { groupsOf, mainService, votesOf } from '../../../worker/shared/groups.ts';
 import { OPENING_LEADER } from '../../../store/opening/opening.ts';
-import type { Beat, Group, State } from '../../../store/state/state.ts';
+import type { OpeningStepId, Group, State } from '../../../store/state/state.ts';
 import type { PreviewGroup } from '../../../render/groups.ts';
 import type {
   CableModel,
@@ -31,7 +31,7 @@ import { whereIs } from '../../text/client-location.ts';
 
 export type MapState = Pick<
   State,
-  'scenario' | 'slice' | 'beat' | 'asked' | 'facts' | 'notice' | 'mode' | 'replaying'
+  'scenario' | 'slice' | 'openingStep' | 'asked' | 'facts' | 'notice' | 'mode' | 'replaying'
 > & {
   /** True if a lesson's prediction is open or upcoming, so the map must not reveal which replicas refuse. */
   readonly betting?: boolean;
@@ -75,11 +75,11 @@ export function mapModel(
 const SIGN_ROOM = '0'.repeat(6);
 
 /** Opening steps that hide refusals, because the user is still to predict the outcome of Asha's payment. */
-const UNTIL_THE_BET: readonly (Beat | null)[] = ['cut', 'parted', 'ask'];
+const UNTIL_THE_BET: readonly (OpeningStepId | null)[] = ['cut', 'parted', 'ask'];
 
-function showsRefusals({ beat, facts, betting }: MapState): boolean {
-  if (beat === 'refused') return (facts?.asha?.outcome ?? null) !== null;
-  return !betting && !UNTIL_THE_BET.includes(beat);
+function showsRefusals({ openingStep, facts, betting }: MapState): boolean {
+  if (openingStep === 'refused') return (facts?.asha?.outcome ?? null) !== null;
+  return !betting && !UNTIL_THE_BET.includes(openingStep);
 }
 
 const REFUSALS = { all: 'refusing', writes: 'read-only' } as const;
@@ -101,11 +101,11 @@ function signs(
   short: boolean,
   far: SignedAtlas['far'] = {},
 ): SignModel[] {
-  const { scenario, beat, slice } = state;
+  const { scenario, openingStep, slice } = state;
   const refusing = showsRefusals(state) ? slice.refusing : undefined;
   // Omit the Raft term during the opening, which has not introduced terms.
   const leadsIn = (term: number) =>
-    beat === null ? words.map.leaderIn({ term }) : words.map.leader;
+    openingStep === null ? words.map.leaderIn({ term }) : words.map.leader;
   const { service, settings, key } = focusOf(scenario);
   const initial = settings.initial[key] ?? null;
   const slots = slotsOf(scenario, service);
@@ -124,7 +124,7 @@ function signs(
     const lamp = isOtherDown ? 'crashed' : lampOf(replica, refusing?.[host.id]);
     const leader = replica
       ? replica.up && replica.role === 'leader'
-      : beat === 'hello' && host.id === OPENING_LEADER;
+      : openingStep === 'hello' && host.id === OPENING_LEADER;
     const { isDark, said, ...flap } = signContentOf(words, slice, {
       slot,
       money,
@@ -236,7 +236,7 @@ function chips(words: Messages, state: MapState): ChipModel[] {
       name: sideName(words, scenario, [group.name]),
       ...countsOf(words, group),
       // In the opening, reserve the widest text so that the label keeps its size between steps.
-      room: state.beat === null ? (said ?? { full: '', brief: '' }) : room,
+      room: state.openingStep === null ? (said ?? { full: '', brief: '' }) : room,
       statement: said,
       hosts: group.hosts,
     };
@@ -254,9 +254,9 @@ function countsOf(
     : { copies: map.ofVotes(votes), short: `${votes.have}/${votes.of}` };
 }
 
-function counter(words: Messages, { slice, beat, facts }: MapState): MapModel['counter'] {
+function counter(words: Messages, { slice, openingStep, facts }: MapState): MapModel['counter'] {
   const stopped =
-    (beat === 'refused' || beat === 'rule') && facts?.asha?.gathered
+    (openingStep === 'refused' || openingStep === 'rule') && facts?.asha?.gathered
       ? { host: facts.asha.host, ...facts.asha.gathered }
       : null;
   const now = slice.gathering ?? stopped;

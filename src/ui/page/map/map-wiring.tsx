@@ -47,7 +47,7 @@ function useMapState() {
     useShallow((all) => ({
       scenario: all.scenario,
       slice: steady(all.slice),
-      beat: all.beat,
+      openingStep: all.openingStep,
       asked: all.asked,
       facts: all.facts,
       notice: all.notice,
@@ -72,7 +72,7 @@ export function LiveMap({ of }: { readonly of?: string }) {
   const room = useScreen((all) => all.room);
   useEffect(() => autoResetZoom(app, screen), [app, screen]);
   const replicas = useReplicas(app);
-  const { phone, tethers, reserved } = useMapSurroundings(place, state.beat);
+  const { phone, tethers, reserved } = useMapSurroundings(place, state.openingStep);
   const tied = useTethers(place, tethers);
   const traffic = useLazy(useApp(hasTraffic) ? loadTraffic : null);
   const atlas = useAtlas(state.scenario);
@@ -116,7 +116,7 @@ export function LiveMap({ of }: { readonly of?: string }) {
         // Presenter view forces the light theme, so toggling it must refresh the colours too.
         theme={`${state.theme} ${room}`}
         reducedMotion={state.reducedMotion}
-        canDraw={(state.beat === null || state.asked === 'cut') && !state.rewinding}
+        canDraw={(state.openingStep === null || state.asked === 'cut') && !state.rewinding}
         ghost={state.asked === 'cut'}
         frameSource={frameSource}
         tetherTo={tied}
@@ -138,8 +138,8 @@ export function LiveMap({ of }: { readonly of?: string }) {
         }
         {...tapsOn({ app, screen, words, state, hands: faultLayers, want })}
       />
-      {state.beat === null && <SignsNote short={phone || room} />}
-      {state.beat === null && <LegendButton />}
+      {state.openingStep === null && <SignsNote short={phone || room} />}
+      {state.openingStep === null && <LegendButton />}
     </div>
   );
 }

@@ -20,7 +20,7 @@ export function tapsOn(props: {
   readonly app: App;
   readonly screen: StoreApi<Screen>;
   readonly words: Messages;
-  readonly state: Pick<State, 'beat' | 'panel' | 'slice' | 'notice' | 'scenario'>;
+  readonly state: Pick<State, 'openingStep' | 'panel' | 'slice' | 'notice' | 'scenario'>;
   /** Null until the fault layers have been lazy-loaded. */
   readonly hands: LoadedFaultLayers | null;
   readonly want: () => void;
@@ -28,13 +28,13 @@ export function tapsOn(props: {
   const { screen, words, hands: faultLayers } = props;
   const { actions } = props.app;
   const { panel, slice, notice } = props.state;
-  const free = props.state.beat === null;
+  const free = props.state.openingStep === null;
   const aimAt = (aim: Partial<FaultSelection>): void =>
     screen.setState((now) => ({ aim: { ...now.aim, ...aim } }));
   const reach = (): void => {
     props.want();
     // Dismiss the previous intervention's notice, which would cover the menu. Undo remains in the bar.
-    if (notice?.hand) actions.dismissNotice();
+    if (notice?.intervention) actions.dismissNotice();
   };
   return {
     signAction: (host) => {
@@ -55,7 +55,7 @@ export function tapsOn(props: {
           const there = hostAt(props.state, client, host);
           if (there === null) return;
           reach();
-          actions.hand({ kind: 'move', client, host: there });
+          actions.intervene({ kind: 'move', client, host: there });
         }
       : undefined,
     onSign: (host) => {

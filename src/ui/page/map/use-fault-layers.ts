@@ -33,7 +33,7 @@ const isTouchable = ({ playing, slice }: Pick<State, 'slice' | 'playing'>): bool
  * retries a failed load.
  */
 export function useFaultLayers(
-  state: Pick<State, 'scenario' | 'slice' | 'panel' | 'beat'>,
+  state: Pick<State, 'scenario' | 'slice' | 'panel' | 'openingStep'>,
   replicas: readonly ReplicaFrame[],
   onHold: (held: boolean) => void,
   /** True if several maps are shown; faults specific to this system are then labelled on its map. */
@@ -42,7 +42,7 @@ export function useFaultLayers(
   const { app, words, screen } = useShell();
   const [reached, setReached] = useState(0);
   const storm = useScreen((all) => all.storm);
-  const free = state.beat === null;
+  const free = state.openingStep === null;
   // Read from the store, because `state.slice` is not updated for every reply.
   const touchable = useApp(isTouchable);
   const wanted = reached > 0 || storm !== null || touchable || anyFault(state.slice.faults);

@@ -1,7 +1,7 @@
 /** Measures the phone cards beside the map and the overlays that cover parts of it. */
 import { useLayoutEffect, useState } from 'react';
 import type { RefObject } from 'react';
-import type { Beat } from '../../../store/state/state.ts';
+import type { OpeningStepId } from '../../../store/state/state.ts';
 import type { Rect } from '../../../render/geometry.ts';
 import { kindFor } from '../../../render/layout.ts';
 
@@ -22,11 +22,11 @@ const NOTHING: MapSurroundings = { phone: false, tethers: [], reserved: [] };
 /** Measures again whenever an element resizes, and on each opening step, which adds and removes elements. */
 export function useMapSurroundings(
   map: RefObject<HTMLElement | null>,
-  beat: Beat | null,
+  openingStep: OpeningStepId | null,
 ): MapSurroundings {
   const [measures, setMeasures] = useState(NOTHING);
   useLayoutEffect(() => {
-    const stage = map.current?.closest(`.stage[data-beat='${beat ?? 'free'}']`);
+    const stage = map.current?.closest(`.stage[data-openingStep='${openingStep ?? 'free'}']`);
     const area = map.current;
     if (!stage || !area) return;
     const measure = (): void => {
@@ -85,6 +85,6 @@ export function useMapSurroundings(
       changes.disconnect();
       owners.disconnect();
     };
-  }, [map, beat]);
+  }, [map, openingStep]);
   return measures;
 }

@@ -18,7 +18,7 @@ export function useTethers(
   map: RefObject<HTMLElement | null>,
   all: readonly Tether[],
 ): readonly Tether[] {
-  const isOpening = useApp(({ beat }) => beat !== null);
+  const isOpening = useApp(({ openingStep }) => openingStep !== null);
   const waiting = useApp(({ slice }) =>
     JSON.stringify(
       slice.phones.filter(({ last }) => last?.outcome === null).map(({ client }) => client),

@@ -26,7 +26,7 @@ const loadChoiceRow = async () => (await import('./choice-row.tsx')).ChoiceRow;
 
 /** A system has a choice row of its own making; any other run has the three modes. */
 export function ModeRow() {
-  const opening = useApp((state) => state.beat !== null);
+  const opening = useApp((state) => state.openingStep !== null);
   const record = useShell().system?.record;
   const ChoiceRow = useLazy(record ? loadChoiceRow : null);
   if (record && ChoiceRow) return createElement(ChoiceRow, { record });

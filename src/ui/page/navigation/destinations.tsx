@@ -11,7 +11,7 @@ import { useDestination } from './use-destination.ts';
 const hasMapSwitch = (state: State): boolean =>
   playgroundOf(state) !== null &&
   state.lock === 'none' &&
-  state.lanes.length === 0 &&
+  state.comparedRuns.length === 0 &&
   (state.panel === null || (isModeless(state.panel) && matchMedia(BREAKPOINTS.wide).matches));
 
 export function Destinations() {

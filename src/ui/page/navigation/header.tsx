@@ -10,7 +10,7 @@ import './navigation.css';
 
 export function Header() {
   const words = useMessages();
-  const opening = useApp((state) => state.beat !== null);
+  const opening = useApp((state) => state.openingStep !== null);
   const embedded = useApp((state) => state.embedded);
   const room = useScreen((state) => state.room);
   useTitle();

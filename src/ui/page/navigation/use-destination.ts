@@ -17,7 +17,7 @@ export function useDestination(): PagePanel | 'playground' {
   const system = useApp((state) => {
     const { scenario } = state.run;
     const isSystem = typeof scenario === 'string' || scenario.system !== undefined;
-    return state.beat === null && isSystem && !playgroundOf(state);
+    return state.openingStep === null && isSystem && !playgroundOf(state);
   });
   return page ?? (learning ? 'learn' : system ? 'systems' : 'playground');
 }
@@ -27,7 +27,7 @@ export function useTitle(): void {
   const { app, navigation: text } = useMessages();
   const destination = useDestination();
   const page = useApp(pageOf);
-  const opening = useApp(({ beat }) => beat !== null);
+  const opening = useApp(({ openingStep }) => openingStep !== null);
   const map = useApp(playgroundOf);
   const subject = useScreen((state) => state.subject);
   const what = page ? null : map ? text[map] : subject;

@@ -15,7 +15,7 @@ import './phone-row.css';
 
 export function Phones() {
   const phones = useApp((state) => state.slice.phones);
-  const opening = useApp((state) => state.beat !== null);
+  const opening = useApp((state) => state.openingStep !== null);
   const screen = useScreen((state) => state);
   const isFlow = useApp(hasFlows);
   if (isFlow) return <FlowPhones />;

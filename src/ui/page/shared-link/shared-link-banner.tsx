@@ -28,7 +28,7 @@ function SharedLinkBanner() {
   const title = useApp((state) => state.title);
   const locked = useApp((state) => state.lock === 'play');
   const embedded = useApp((state) => state.embedded);
-  const comparing = useApp((state) => state.lanes.length > 0);
+  const comparing = useApp((state) => state.comparedRuns.length > 0);
   const shipped = useApp(({ run }) => isAsShipped(run));
   const sent = useApp((state) => state.sent ?? null);
   if (!text) return null;

@@ -103,8 +103,8 @@ function TryCaption({ says, tries }: Props) {
   const ended = useScreen(({ showing }) => (showing?.over ? showing.id : null));
   useEffect(() => {
     if (said === null) return undefined;
-    screen.setState({ told: said });
-    return () => screen.setState({ told: null });
+    screen.setState({ captionOverride: said });
+    return () => screen.setState({ captionOverride: null });
   }, [screen, said]);
   const isEnding = ended !== null && said !== null;
   useEffect(() => {

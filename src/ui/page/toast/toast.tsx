@@ -11,7 +11,7 @@ export function Toast() {
   const { notFetched } = useMessages().notices;
   const file = useLazyMapPart(
     notices,
-    useApp(({ notice, beat }) => notice ?? !isPrelude(beat)),
+    useApp(({ notice, openingStep }) => notice ?? !isPrelude(openingStep)),
   );
   // The load-failure notice must render without lazy-loading anything.
   const failed = useApp(({ notice }) => notice?.key === 'notFetched');

@@ -36,7 +36,7 @@ export function useLazyNotice(notice: Notice | null): LazyText {
 function useInterventionNotice(notice: Notice | null): LazyText {
   const words = useMessages();
   const scenario = useApp((state) => state.scenario);
-  const wanted = notice?.hand !== undefined;
+  const wanted = notice?.intervention !== undefined;
   const kit = useFaultKit(wanted);
   if (!notice || !wanted || kit === 'missing') return null;
   if (!kit) return undefined;

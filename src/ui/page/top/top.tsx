@@ -26,7 +26,7 @@ export function SkipButton() {
 
 /** In presenter view, which has no header, shows the languages and Skip above the opening's caption. */
 export function Top() {
-  const opening = useApp((state) => state.beat !== null);
+  const opening = useApp((state) => state.openingStep !== null);
   const room = useScreen((state) => state.room);
   if (!opening || !room) return null;
   return (
@@ -39,7 +39,7 @@ export function Top() {
 
 /** Shows all three languages on the map in the opening's first step, since a phone's header fits only a menu. */
 export function LanguageCorner() {
-  const first = useApp((state) => state.beat === 'hello');
+  const first = useApp((state) => state.openingStep === 'hello');
   if (!first) return null;
   return (
     <div className="corner only-phone" data-map-overlay="">

@@ -10,7 +10,7 @@ export const verdictBoard = lazyModule(() => import('./verdict.tsx'));
 
 export function VerdictPlace() {
   // A failed load is retried at the next opening step.
-  const wanted = useApp(({ beat }) => !isPrelude(beat) && beat);
+  const wanted = useApp(({ openingStep }) => !isPrelude(openingStep) && openingStep);
   const { store } = useShell().app;
   // Only show a notice; an open panel is unaffected by this failure and stays open.
   const reportLoadFailure = useCallback(

@@ -81,11 +81,11 @@ function Checked({ operations }: { readonly operations: readonly OperationRecord
 function ViolationDetail({ detail }: { readonly detail: string }) {
   const { verdict: messages } = useMessages();
   const actions = useActions();
-  const [beat, { agree, convergedAt, violations }] = useApp(
-    useShallow((state) => [state.beat, state.slice]),
+  const [openingStep, { agree, convergedAt, violations }] = useApp(
+    useShallow((state) => [state.openingStep, state.slice]),
   );
   const first = violations[0];
-  if (!first || (beat !== 'settled' && beat !== 'end')) return detail;
+  if (!first || (openingStep !== 'settled' && openingStep !== 'end')) return detail;
   const agreed =
     convergedAt === null ? messages.nowAgreeShort : messages.nowAgree({ since: convergedAt });
   return (

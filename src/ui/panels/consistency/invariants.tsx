@@ -59,7 +59,7 @@ function standsText(
 }
 
 function InvariantEvidence({
-  rule: { operations, told: operationDetails },
+  rule: { operations, details: operationDetails },
   run,
 }: {
   readonly rule: InvariantReport;

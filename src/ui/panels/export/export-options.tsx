@@ -45,7 +45,7 @@ export function ExportOptions({ says: text, open }: ExportOptionsProps) {
   const at = useApp((state) => state.slice.time);
   const { save, failed } = useSaving();
   // The states of all systems on screen.
-  const states = () => [app, ...app.lanes()].map(({ store }) => store.getState());
+  const states = () => [app, ...app.comparedApps()].map(({ store }) => store.getState());
   const svg = async () => {
     const systems = states().map(async (state) => {
       const broken = await loadEnabledBugsText(state.scenario, language);

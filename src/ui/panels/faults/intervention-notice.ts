@@ -5,14 +5,14 @@ import { messageText } from '../../text/message-intervention-text.ts';
 import type { FaultTextContext } from '../../text/fault-text-context.ts';
 
 /** Notice for an intervention whose target message does not exist, as can happen after a mode change. */
-export const noSuchMessageNotice = (intervention: NonNullable<Notice['hand']>): Notice => ({
+export const noSuchMessageNotice = (intervention: NonNullable<Notice['intervention']>): Notice => ({
   key: 'handNothing',
   parameters: { inVain: 1 },
-  hand: intervention,
+  intervention,
 });
 
 export function faultNoticeText(context: FaultTextContext, notice: Notice): string | null {
-  const { hand: intervention, parameters } = notice;
+  const { intervention, parameters } = notice;
   return intervention?.kind === 'message' && parameters['inVain'] === 1
     ? context.says.message.inVain({ what: messageText(context, intervention.message) })
     : noticeOfDeed(context, notice);

@@ -48,7 +48,7 @@ export function faultMapLayers(props: {
   const { slice, scenario } = state;
   const context = faultTextContext(words, text, scenario);
   const hosts = hostsNow(context, slice, props.replicas);
-  const intervene = app.actions.hand;
+  const intervene = app.actions.intervene;
   const tapping = { tongue: context, slice, hosts, act: intervene, aim: props.onAim };
   return {
     onCables: (layout) => <CableMarks layout={layout} tongue={context} slice={slice} />,

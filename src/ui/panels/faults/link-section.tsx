@@ -59,7 +59,7 @@ export function LinkFaultsSection({ breaking }: { readonly breaking: FaultPanelC
                 idle={!cut.oneWay && cut.fibres.every((each) => slice.cuts[each] !== undefined)}
                 onDo={() =>
                   cut.oneWay
-                    ? actions.hand(oneWayCutBlock(scenario, cut))
+                    ? actions.intervene(oneWayCutBlock(scenario, cut))
                     : actions.cut(cut.fibres, cut.where)
                 }
               />

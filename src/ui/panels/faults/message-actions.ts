@@ -42,7 +42,7 @@ export function messageActions(
     lasts?: Micros,
   ): MapAction => ({
     label,
-    act: () => app.actions.hand(messageIntervention(kind, flight, frame, scenario, lasts)),
+    act: () => app.actions.intervene(messageIntervention(kind, flight, frame, scenario, lasts)),
   });
   return [
     action(messages.drop, 'drop'),

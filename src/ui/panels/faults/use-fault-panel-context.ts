@@ -52,5 +52,5 @@ export function useFaultPanelContext(text: FaultMessages): FaultPanelContext {
   const replicas = useReplicas(app);
   const context = useMemo(() => faultTextContext(words, text, scenario), [words, text, scenario]);
   const hosts = useMemo(() => hostsNow(context, slice, replicas), [context, slice, replicas]);
-  return { tongue: context, slice, hosts, act: app.actions.hand };
+  return { tongue: context, slice, hosts, act: app.actions.intervene };
 }

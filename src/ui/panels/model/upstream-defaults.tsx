@@ -18,7 +18,7 @@ export function UpstreamDefaultsSection({ inside }: InternalsPanelProps) {
   const actions = useActions();
   const run = useApp((state) => state.run);
   // The opening's run is fixed, so the button is hidden during the opening.
-  const opening = useApp((state) => state.beat !== null);
+  const opening = useApp((state) => state.openingStep !== null);
   const beside = useMemo(() => compareDefaults(run), [run]);
   const on = isAsShipped(run);
   return (

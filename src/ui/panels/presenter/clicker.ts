@@ -27,11 +27,11 @@ function setBlanked(app: App, blank: boolean): void {
 
 /** Restarts the run and shows a notice with Undo, in case the presenter pressed the key by accident. */
 async function startAgain({ store, actions }: App): Promise<void> {
-  const { beat, lock, language } = store.getState();
+  const { openingStep, lock, language } = store.getState();
   actions.startAgain();
   const { again } = await loadPresenterMessages(language);
   // No Undo in the opening, which simply restarts, or in a locked run, which keeps its interventions.
-  const undo = beat === null && lock === 'none' ? ({ action: 'undo' } as const) : {};
+  const undo = openingStep === null && lock === 'none' ? ({ action: 'undo' } as const) : {};
   store.setState({ notice: { key: 'told', parameters: { story: again }, ...undo } });
 }
 

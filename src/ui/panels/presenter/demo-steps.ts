@@ -38,7 +38,7 @@ const systemOf = ({ scenario }: State) =>
 
 /** The next system in the gallery, or the opening after the last system. */
 function afterThis(state: State): DemoStep {
-  const next = BUILT_IN_SYSTEMS[state.beat === null ? systemOf(state) + 1 : 0];
+  const next = BUILT_IN_SYSTEMS[state.openingStep === null ? systemOf(state) + 1 : 0];
   return next ? { kind: 'system', name: next.scenario.name } : { kind: 'story' };
 }
 
@@ -48,10 +48,10 @@ export function remainingDemoSteps(
   screen: Screen,
 ): readonly DemoStep[] {
   const state = app.store.getState();
-  const { slice, scenario, run, lanes: comparedRuns, lock } = state;
+  const { slice, scenario, run, comparedRuns, lock } = state;
   const opening: DemoStep = { kind: 'story' };
   if (lock !== 'none') return [opening];
-  if (state.beat !== null) return [afterThis(state)];
+  if (state.openingStep !== null) return [afterThis(state)];
   if (system)
     return [
       ...(system.record.tries ?? []).map(({ id }): DemoStep => ({ kind: 'try', id })),

@@ -58,7 +58,7 @@ export function startPresenterView(
   screen.setState({ room: true });
   app.store.setState({ led: true });
   // From the end card, restart the opening; anywhere else, continue from the current state.
-  if (app.store.getState().beat === 'end') app.actions.startOpening();
+  if (app.store.getState().openingStep === 'end') app.actions.startOpening();
   const unwatch = screen.subscribe(({ room }) => {
     if (room) return;
     unwatch();

@@ -88,8 +88,9 @@ const isEndless = ({ scenario }: State): boolean =>
 export function goOn(shell: PresenterShell): void {
   const { store, actions } = shell.app;
   const state = store.getState();
-  const isAnnounced = presenterStore.getState().offered && shell.screen.getState().told !== null;
-  if (state.beat !== null) {
+  const isAnnounced =
+    presenterStore.getState().offered && shell.screen.getState().captionOverride !== null;
+  if (state.openingStep !== null) {
     if (state.asked !== 'doors') actions.proceed();
     // At the end of the opening, an extra press only announces the next step and keeps the last screen visible.
     else if (isAnnounced) showNext(shell);
@@ -111,25 +112,25 @@ export function goOn(shell: PresenterShell): void {
   // Pause at each step, so that its caption can be read.
   actions.play(false);
   if (isEndless(state)) presenterStore.setState({ offered: true });
-  else actions.travel({ kind: 'step', by: 'told', direction: 1 });
+  else actions.requestTimeline({ kind: 'step', by: 'narrated', direction: 1 });
 }
 
 export function goBack({ app: { store, actions } }: PresenterShell): void {
   presenterStore.setState({ offered: false, took: null });
-  if (store.getState().beat !== null) {
+  if (store.getState().openingStep !== null) {
     actions.undo();
     return;
   }
   actions.play(false);
-  actions.travel({ kind: 'step', by: 'told', direction: -1 });
+  actions.requestTimeline({ kind: 'step', by: 'narrated', direction: -1 });
 }
 
 /** Keeps the presenter state in sync with the run. Returns the unsubscribe function. */
 export function watchRun({ app: { store, actions }, screen }: PresenterShell): () => void {
   presenterStore.setState(INITIAL_STATE);
   return store.subscribe((now, before) => {
-    const stepped = now.travels?.stepped;
-    if (stepped && stepped !== before.travels?.stepped) {
+    const stepped = now.timelineResults?.stepped;
+    if (stepped && stepped !== before.timelineResults?.stepped) {
       const isEnd = stepped.at === null && stepped.direction > 0;
       presenterStore.setState({ offered: isEnd });
       // Close the panel, which would cover the announcement.

@@ -36,7 +36,7 @@ function Share({ says: text }: { readonly says: ShareMessages }) {
     useShallow((state) => ({
       title: state.title,
       lock: state.lock,
-      comparing: state.travels?.beside != null,
+      comparing: state.timelineResults?.beside != null,
       slice: state.slice,
     })),
   );

@@ -39,7 +39,7 @@ export function SelectedMarkDetails({
   ...props
 }: Props & { readonly woven: Diagram | null }) {
   const lead = useRef<HTMLParagraphElement>(null);
-  const details = diagram?.told ?? null;
+  const details = diagram?.details ?? null;
   const key = diagram?.sight.chosen ? selectionKey(diagram.sight.chosen) : null;
   // The selection that the panel opened with must not scroll the diagram out of view.
   const [initialSelection] = useState(() => props.weave.store.getState().chosen);

@@ -32,7 +32,7 @@ export function zoomDiagramWindow(
   const { span, end, woven: diagram } = state;
   const next = Math.round(Math.min(SPAN_MAX, Math.max(SPAN_MIN, span / by)));
   if (end === null || !diagram) return { span: next, end };
-  const { stretches, sight, told: details } = diagram;
+  const { stretches, sight, details } = diagram;
   const scale = timeScale(stretches, sight.span, { left: 0, right: 1, label: 1 });
   const chosen = details ? scale.x(momentOf(details)) : MIDDLE;
   const anchor = chosen >= 0 && chosen <= 1 ? chosen : MIDDLE;

@@ -23,7 +23,7 @@ export function SwitchPanel() {
   if (!text) return null;
   const choose = (mode: Mode) => {
     actions.openPanel(null);
-    actions.hand({ kind: 'switch', service, mode });
+    actions.intervene({ kind: 'switch', service, mode });
   };
   return (
     <Panel title={rule.switchNow}>

@@ -78,7 +78,7 @@ export function show({ app, screen }: Led, one: Try): void {
       now.playhead < from ||
       !isSameRunPart(now.run.scenario, begun) ||
       (now.canRedo && !before.canRedo) ||
-      now.beat !== null;
+      now.openingStep !== null;
     if (isLeft) {
       stop(false);
       return;
@@ -168,5 +168,5 @@ function perform({ actions }: App, action: Action): void {
   else if (action.kind === 'settings') actions.tune(action.settings);
   else if (action.kind === 'repair') actions.repairAll();
   else if (action.kind === 'speed') actions.setSpeed(action.factor);
-  else actions.hand(action);
+  else actions.intervene(action);
 }

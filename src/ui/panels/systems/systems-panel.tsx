@@ -66,7 +66,9 @@ function Card(props: {
   const { says, system, text } = props;
   const { app, language } = useShell();
   const { scenario } = system;
-  const here = useApp((state) => state.beat === null && state.run.scenario === scenario.name);
+  const here = useApp(
+    (state) => state.openingStep === null && state.run.scenario === scenario.name,
+  );
   const { name, about, why } = text;
   return (
     <button

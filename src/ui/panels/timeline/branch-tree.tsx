@@ -110,7 +110,7 @@ function Badge(props: {
 
 function BranchRow({ future, name }: { readonly future: BranchNode; readonly name: string }) {
   const { says: strings } = useTimelineText();
-  const { travel } = useActions();
+  const { requestTimeline } = useActions();
   const [naming, setNaming] = useState(false);
   const { number, branches, leaves, onScreen } = future;
   const branch = branches[0] ?? null;
@@ -120,7 +120,7 @@ function BranchRow({ future, name }: { readonly future: BranchNode; readonly nam
         <RenameForm
           name={future.name ?? ''}
           onDone={(given) => {
-            if (given !== null) travel({ kind: 'name', branch, name: given });
+            if (given !== null) requestTimeline({ kind: 'name', branch, name: given });
             setNaming(false);
           }}
         />
@@ -164,15 +164,17 @@ function BranchButtons(props: {
 }) {
   const { future, branch, name } = props;
   const { says: strings } = useTimelineText();
-  const { travel } = useActions();
-  const held = useApp(({ travels }) => future.branches.includes(travels?.beside ?? -1));
+  const { requestTimeline } = useActions();
+  const held = useApp(({ timelineResults }) =>
+    future.branches.includes(timelineResults?.beside ?? -1),
+  );
   return (
     <>
       <button
         type="button"
         className="link"
         aria-label={strings.showNamed({ name })}
-        onClick={() => travel({ kind: 'open', branch })}
+        onClick={() => requestTimeline({ kind: 'open', branch })}
       >
         {strings.show}
       </button>
@@ -180,7 +182,7 @@ function BranchButtons(props: {
         type="button"
         className="link"
         aria-label={held ? strings.comparison.endNamed({ name }) : strings.compareNamed({ name })}
-        onClick={() => travel({ kind: 'compare', branch: held ? null : branch })}
+        onClick={() => requestTimeline({ kind: 'compare', branch: held ? null : branch })}
       >
         {held ? strings.comparison.endShort : strings.compare}
       </button>

@@ -16,9 +16,9 @@ const MORE = 50;
 
 export function BranchComparison({ futures }: { readonly futures: readonly BranchNode[] }) {
   const context = useTimelineText();
-  const { travel, compare, openPanel } = useActions();
+  const { requestTimeline, compare, openPanel } = useActions();
   const run = useApp((state) => state.run);
-  const travels = useApp((state) => state.travels);
+  const travels = useApp((state) => state.timelineResults);
   const beside = travels?.beside ?? null;
   const otherBranch = futures.find(
     ({ branches, onScreen }) => beside !== null && branches.includes(beside) && !onScreen,
@@ -46,7 +46,7 @@ export function BranchComparison({ futures }: { readonly futures: readonly Branc
         <button
           type="button"
           className="button quiet"
-          onClick={() => travel({ kind: 'compare', branch: null })}
+          onClick={() => requestTimeline({ kind: 'compare', branch: null })}
         >
           {comparison.end}
         </button>

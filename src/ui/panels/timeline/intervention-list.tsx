@@ -58,10 +58,10 @@ export function TimelineInterventions() {
 function InterventionRow({ act }: { readonly act: Intervention }) {
   const context = useTimelineText();
   const { says: text } = context;
-  const { travel } = useActions();
+  const { requestTimeline } = useActions();
   const [playhead, frontier] = useApp(useShallow((state) => [state.playhead, state.frontier]));
   const what = capital(interventionPhrase(context, act));
-  const shift = (by: Micros) => () => travel({ kind: 'shift', act, by });
+  const shift = (by: Micros) => () => requestTimeline({ kind: 'shift', act, by });
   return (
     <li>
       <span>
@@ -98,7 +98,7 @@ function InterventionRow({ act }: { readonly act: Intervention }) {
 function MissingInterventionRow({ act }: { readonly act: Intervention }) {
   const context = useTimelineText();
   const { says: text } = context;
-  const { travel } = useActions();
+  const { requestTimeline } = useActions();
   const what = capital(interventionPhrase(context, act));
   return (
     <li>
@@ -108,7 +108,7 @@ function MissingInterventionRow({ act }: { readonly act: Intervention }) {
       <button
         type="button"
         aria-label={text.againNamed({ act: what, at: act.at })}
-        onClick={() => travel({ kind: 'again', act })}
+        onClick={() => requestTimeline({ kind: 'again', act })}
       >
         {text.again}
       </button>

@@ -32,7 +32,7 @@ function OtherNumbers({
 }) {
   const [scenario, comparison, isCurrent] = useApp(
     useShallow((state) => {
-      const comparison = state.travels?.comparison ?? null;
+      const comparison = state.timelineResults?.comparison ?? null;
       // During playback a fresh comparison is coming. When paused, hide one made for a different time.
       const isCurrent =
         comparison !== null &&

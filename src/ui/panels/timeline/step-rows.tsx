@@ -13,7 +13,7 @@ const KINDS: readonly StepKind[] = ['contradiction', 'fault', 'decision', 'event
 
 export function StepRows({ scale }: { readonly scale: Scale }) {
   const { says: text } = useTimelineText();
-  const { travel } = useActions();
+  const { requestTimeline } = useActions();
   const marks = useMarks(scale);
   const bands = useBands();
   return (
@@ -29,12 +29,12 @@ export function StepRows({ scale }: { readonly scale: Scale }) {
             </span>
             <StepButton
               label={text.before[kind]}
-              onStep={() => travel({ kind: 'step', by: kind, direction: -1 })}
+              onStep={() => requestTimeline({ kind: 'step', by: kind, direction: -1 })}
               back
             />
             <StepButton
               label={text.after[kind]}
-              onStep={() => travel({ kind: 'step', by: kind, direction: 1 })}
+              onStep={() => requestTimeline({ kind: 'step', by: kind, direction: 1 })}
             />
             <span className="time-marks" aria-hidden="true">
               {kind === 'fault' && <Bands bands={bands} scale={scale} says={text} />}

@@ -106,7 +106,7 @@ function Now() {
       state.playhead,
       state.frontier,
       state.cameFrom,
-      state.lanes.length > 0 ? currentMode(state) : null,
+      state.comparedRuns.length > 0 ? currentMode(state) : null,
     ]),
   );
   return (

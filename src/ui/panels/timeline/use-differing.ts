@@ -8,7 +8,7 @@ const load: Load<HighlightLayers> = async (language) =>
   (await import('./map-differences.tsx')).differencesIn(language);
 
 export function useDiffering(): HighlightLayers | undefined {
-  const compared = useApp((state) => state.travels?.comparison != null);
+  const compared = useApp((state) => state.timelineResults?.comparison != null);
   const layers = useLazy(compared ? load : null);
   return compared ? (layers ?? undefined) : undefined;
 }

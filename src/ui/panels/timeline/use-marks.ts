@@ -20,15 +20,15 @@ export function useMarksOf(kind: StepKind, { edges }: Scale): readonly number[] 
 }
 
 function useMarking(edges: Scale['edges']): void {
-  const { travel } = useActions();
+  const { requestTimeline } = useActions();
   useEffect(() => {
-    travel({ kind: 'marks', edges });
-    return () => travel({ kind: 'no-marks' });
-  }, [travel, edges]);
+    requestTimeline({ kind: 'marks', edges });
+    return () => requestTimeline({ kind: 'no-marks' });
+  }, [requestTimeline, edges]);
 }
 
-function countsBy({ travels }: State, edges: Scale['edges']): Counts | null {
-  const marks = travels?.marks;
+function countsBy({ timelineResults }: State, edges: Scale['edges']): Counts | null {
+  const marks = timelineResults?.marks;
   // Compare by value, because arrays from the worker are clones.
   const same =
     marks?.edges.length === edges.length && marks.edges.every((at, i) => at === edges[i]);

@@ -9,7 +9,7 @@ export function useStepText(context: TimelineTextContext): string | null {
   const [playhead, stepped, run, scenario] = useApp(
     useShallow((state) => [
       state.playhead,
-      state.travels?.stepped ?? null,
+      state.timelineResults?.stepped ?? null,
       state.run,
       state.scenario,
     ]),

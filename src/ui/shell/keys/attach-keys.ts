@@ -74,10 +74,11 @@ function handleKey(
   target: Element | null,
   own: (kinds: string) => boolean,
 ): boolean {
-  const { beat, panel } = app.store.getState();
+  const { openingStep, panel } = app.store.getState();
   if (event.key === 'Enter') {
     // Enter advances the opening, but not on key repeat or while a panel is open.
-    if (event.repeat || beat === null || panel !== null || target?.closest('dialog')) return false;
+    if (event.repeat || openingStep === null || panel !== null || target?.closest('dialog'))
+      return false;
     if (own('button, a, input, select, summary, [tabindex]')) return false;
     app.actions.proceed();
     return true;

@@ -1,15 +1,15 @@
-/** The `travel` action. Lazy-loads and creates the time machine on first use. */
+/** The `requestTimeline` action. Lazy-loads and creates the time machine on first use. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { RunSession } from '../run/session.ts';
 import type { Actions, State } from '../state/state.ts';
 import type { Replays } from './replays.ts';
 import type { TimeMachine } from './time-machine.ts';
 
-export function lazyTravel(
+export function lazyTimeline(
   store: StoreApi<State>,
   session: RunSession,
   replays: Replays,
-): Actions['travel'] {
+): Actions['requestTimeline'] {
   let timeMachine: TimeMachine | undefined;
   return (trip) =>
     replays.soon((features) => {
