@@ -315,6 +315,7 @@ class Application implements App {
 
   private makeActions(): Actions {
     return {
+      ...this.interventions.actions,
       ...preferenceActions({
         choose: (choice) => this.choose(choice),
         reread: () => this.director.event({ kind: 'reread' }),
@@ -323,19 +324,10 @@ class Application implements App {
           this.patch({ reducedMotion });
         },
       }),
-      cut: (fibres, where) => this.interventions.cut(fibres, where),
-      heal: (fibres) => this.interventions.heal(fibres),
-      repairAll: () => this.interventions.repairAll(),
-      intervene: (intervention) => this.interventions.intervene(intervention),
-      pay: (client, amount) => this.interventions.pay(client, amount),
-      change: (client, change) => this.interventions.change(client, change),
-      check: (client) => this.interventions.check(client),
       setMode: (mode) => this.replays.setMode(mode),
       lookAt: (shown) => this.session.lookAt(shown),
       tune: (changes, mode) => this.replays.tune(changes, mode),
       compare: (systems) => this.features.with((features) => this.compare(features, systems)),
-      undo: () => this.interventions.undo(),
-      redo: () => this.interventions.redo(),
       giveUp: () => {
         this.linkRestore.forget();
         this.replays.forget();

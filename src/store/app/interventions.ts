@@ -86,25 +86,25 @@ export class InterventionController {
     });
   }
 
-  pay(client: string, amount: number): void {
+  readonly pay = (client: string, amount: number): void => {
     const { director } = this.parts;
     const kind = CHANGES[focusOf(this.state.scenario).kept];
     if (!director.playing) {
       if (kind) this.change(client, { kind, amount });
     } else if (client === 'asha') director.event({ kind: 'pay' });
-  }
+  };
 
-  change(client: string, change: Asked | Replacement): void {
+  readonly change = (client: string, change: Asked | Replacement): void => {
     const key = this.keyOf(client);
     if (key !== undefined) this.invoke(client, { kind: 'change', key, change });
-  }
+  };
 
-  check(client: string): void {
+  readonly check = (client: string): void => {
     const key = this.keyOf(client);
     if (key !== undefined) this.invoke(client, { kind: 'check', key });
-  }
+  };
 
-  intervene(intervention: UntimedIntervention): void {
+  readonly intervene = (intervention: UntimedIntervention): void => {
     if (this.parts.director.playing) return;
     // Interventions made while the worker is busy are queued below, so none is lost.
     if (this.parts.session.over) {
@@ -118,7 +118,7 @@ export class InterventionController {
     // Clear the old notice, whose Undo would now target this intervention, and the shared-link banner.
     this.patch({ notice: null, sent: null });
     if (this.parts.session.intervene([intervention])) this.pending = this.pendingOf(intervention);
-  }
+  };
 
   private invoke(client: string, act: (UntimedIntervention & { kind: 'invoke' })['act']): void {
     if (this.parts.director.playing) return;
@@ -137,7 +137,7 @@ export class InterventionController {
     return this.state.slice.phones.find((phone) => phone.client === client)?.key;
   }
 
-  cut(fibres: readonly string[], where?: readonly number[]): void {
+  readonly cut = (fibres: readonly string[], where?: readonly number[]): void => {
     if (fibres.length === 0) return;
     // Runs store only integers, so round the cut position to per mille.
     const at = where?.length === fibres.length ? { where: where.map(perMille) } : {};
@@ -147,15 +147,15 @@ export class InterventionController {
       return;
     }
     this.intervene({ kind: 'cut', fibres: [...fibres], ...at });
-  }
+  };
 
-  heal(fibres: readonly string[]): void {
+  readonly heal = (fibres: readonly string[]): void => {
     if (this.parts.director.playing) this.parts.director.event({ kind: 'repair' });
     else if (fibres.length > 0) this.intervene({ kind: 'heal', fibres: [...fibres] });
-  }
+  };
 
   /** Repairs all faults as a single undo step. */
-  repairAll(): void {
+  readonly repairAll = (): void => {
     if (this.parts.director.playing) {
       this.parts.director.event({ kind: 'repair' });
       return;
@@ -170,7 +170,7 @@ export class InterventionController {
     }
     this.patch({ notice: null });
     if (this.parts.session.repairAll()) this.pending = this.pendingOf(null);
-  }
+  };
 
   private pendingOf(intervention: UntimedIntervention | null): SubmittedIntervention {
     const { slice, playhead, frontier } = this.state;
@@ -182,7 +182,7 @@ export class InterventionController {
     return { storm: stormy(this.state.slice) ? 1 : 0 };
   }
 
-  undo(): void {
+  readonly undo = (): void => {
     // No undo behind the end card, which has no text for it, except in presenter mode.
     if (this.state.openingStep === 'end' && !this.state.led) return;
     const { director, session, replays } = this.parts;
@@ -190,7 +190,7 @@ export class InterventionController {
     // Queue the undo while busy, unless a new run is loading: that is cancelled at once.
     else if (replays.busy && !session.leaving) replays.later(() => this.undo());
     else if (this.state.canUndo) replays.undo(() => this.undoIntervention());
-  }
+  };
 
   private undoIntervention(): void {
     const last = lastUndoGroup(this.state.run.interventions);
@@ -199,7 +199,7 @@ export class InterventionController {
     this.parts.replays.soon(({ undoneNotice }) => this.parts.session.say(undoneNotice(last)));
   }
 
-  redo(): void {
+  readonly redo = (): void => {
     const { director, session, replays } = this.parts;
     if (replays.busy && !director.playing) {
       // Wait, because the undo to be redone may still be in flight.
@@ -210,5 +210,17 @@ export class InterventionController {
     if (director.playing || !canRedo) return;
     replays.redo(() => session.redo());
     if (notice?.key === 'undone') this.patch({ notice: null });
-  }
+  };
+
+  readonly actions = {
+    intervene: this.intervene,
+    cut: this.cut,
+    heal: this.heal,
+    repairAll: this.repairAll,
+    pay: this.pay,
+    change: this.change,
+    check: this.check,
+    undo: this.undo,
+    redo: this.redo,
+  };
 }

@@ -6,8 +6,7 @@ import type { Micros } from '../../engine/index.ts';
 
 interface PendingAction {
   readonly at: Micros;
-  /** Sends the intervention to the worker. */
-  readonly act: () => void;
+  readonly resend: () => void;
   readonly again: boolean;
 }
 
@@ -15,9 +14,8 @@ export class InterventionRetry {
   private inFlight: PendingAction | null = null;
   private lost: PendingAction | null = null;
 
-  send(at: Micros, act: () => void): void {
-    this.inFlight = { at, act, again: false };
-    act();
+  remember(at: Micros, resend: () => void): void {
+    this.inFlight = { at, resend, again: false };
   }
 
   answered(): void {
@@ -41,6 +39,6 @@ export class InterventionRetry {
     this.lost = null;
     if (lost?.at !== now) return;
     this.inFlight = { ...lost, again: true };
-    lost.act();
+    lost.resend();
   }
 }

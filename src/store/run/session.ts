@@ -121,15 +121,12 @@ export class RunSession {
     this.fallbacks.load(before);
     const { frontier = playhead, undone = [] } = options;
     const checkpoint = { run, playhead, frontier, branches, undone };
-    this.showCheckpoint(checkpoint, {
-      rewindMs: options.rewindMs ?? 0,
-      blank: options.blank ?? false,
-    });
+    this.showCheckpoint(checkpoint, options);
   }
 
   private showCheckpoint(
     checkpoint: RunCheckpoint,
-    { rewindMs, blank }: { rewindMs: number; blank: boolean },
+    { rewindMs = 0, blank = false }: Partial<LoadOptions> = {},
   ): void {
     const { playhead } = checkpoint;
     this.time = playhead;
@@ -156,7 +153,7 @@ export class RunSession {
     }
     this.reports.onRetreat();
     this.store.setState({ playing: false });
-    this.showCheckpoint(next.checkpoint, { rewindMs: 0, blank: false });
+    this.showCheckpoint(next.checkpoint);
     const broke = next.isFresh ? 'runFailedFresh' : 'runFailed';
     this.say({ key: why === 'notFetched' ? why : broke, parameters: { detail } });
   }
@@ -173,7 +170,7 @@ export class RunSession {
     return this.submit(() => this.client.intervene(this.playhead, interventions));
   }
 
-  /** Repairs all faults at the playhead. Returns false in the same cases as `act`. */
+  /** Repairs all faults at the playhead. Returns false in the same cases as `intervene`. */
   repairAll(): boolean {
     return this.submit(() => this.client.revise('repair-all', this.playhead));
   }
@@ -192,10 +189,11 @@ export class RunSession {
   }
 
   /** Sends a change to the worker if none is in flight, saving a fallback checkpoint first. */
-  private submit(act: () => void): boolean {
+  private submit(send: () => void): boolean {
     if (!this.checkpoint || this.client.intervening) return false;
     this.fallbacks.act(this.checkpoint);
-    this.retry.send(this.playhead, act);
+    this.retry.remember(this.playhead, send);
+    send();
     return true;
   }
 

@@ -80,12 +80,8 @@ type ChangeRequest = Extract<ToWorker, { readonly question: number }>;
 function applyChange(host: RunHost, request: ChangeRequest): InterventionResult {
   if (request.type === 'intervene') return host.intervene(request.time, ...request.interventions);
   if (request.type === 'adopt') return host.adopt(request.time, request.interventions);
+  if (request.type === 'repair-all') return host.repairAll(request.time);
   return host[request.type](request.time);
-}
-
-function applyAndReply({ post }: ServePorts, host: RunHost, request: ChangeRequest): void {
-  const { runId, question } = request;
-  post({ type: 'intervened', runId, question, result: applyChange(host, request) }, []);
 }
 
 /** Starts a query, lazy-loading the query code if necessary. */
@@ -196,9 +192,11 @@ export function serve(ports: ServePorts): (message: ToWorker) => void {
       case 'adopt':
       case 'undo':
       case 'redo':
-      case 'repair-all':
-        applyAndReply(ports, host, message);
+      case 'repair-all': {
+        const result = applyChange(host, message);
+        ports.post({ type: 'intervened', runId, question: message.question, result }, []);
         return;
+      }
       case 'branches':
         host.branches = message.branches;
         return;
