@@ -19,7 +19,7 @@ function change(next: Partial<typeof page>): void {
 }
 const OPENING = 'opening';
 
-vi.mock('../../src/store/app/lazy-module.ts', () => ({ late: () => ({ now: () => ({}) }) }));
+vi.mock('../../src/store/app/lazy-module.ts', () => ({ lazyModule: () => ({ now: () => ({}) }) }));
 vi.mock('../../src/store/app/create-app.ts', () => ({
   createApp: ({ address }: AppPorts) => ({
     // Called by autosave when another system is chosen.
