@@ -12,8 +12,8 @@ import {
 } from '../../src/ui/text/evidence.ts';
 import { en } from '../../src/i18n/en.ts';
 import { RunHost } from '../../src/worker/run/run-host.ts';
-import { SliceReceiver, SliceSender } from '../../src/worker/run/slice-delta.ts';
-import type { RunSummary } from '../../src/worker/run/slice-types.ts';
+import { SliceReceiver, SliceSender } from '../../src/worker/shared/slice-delta.ts';
+import type { RunSummary } from '../../src/worker/shared/slice-types.ts';
 import { ISLAND, check, ms, pay, runOf } from '../engine/runs.ts';
 
 /** A run with 40 clients on 3 wallets. `at` returns its summary as the page would receive it. */
@@ -32,7 +32,7 @@ function watched(mode: Mode) {
   const at = (time: number): RunSummary => {
     wallMs += 1000;
     const { slice } = host.frame(time, Infinity);
-    return receiver.unpack(structuredClone(sender.pack(slice!, host.tape.run)));
+    return receiver.unpack(structuredClone(sender.pack(slice!, host.checkpoint.run)));
   };
   return { host, at };
 }
@@ -71,10 +71,10 @@ test.each(['cp', 'ap', 'tunable'] as const)(
       }
     };
     look(1050, 1210, 1250, 1600, 2000, 1990, 1500, 2500);
-    host.act(ms(2500), { kind: 'cut', fibres: ISLAND });
+    host.intervene(ms(2500), { kind: 'cut', fibres: ISLAND });
     look(2510, 2800, 3400, 4000, 3995, 3000);
     const { at: _, ...checking } = check(0, 'asha');
-    host.act(ms(3000), checking, { kind: 'heal', fibres: ISLAND });
+    host.intervene(ms(3000), checking, { kind: 'heal', fibres: ISLAND });
     look(3010, 3400, 4200);
     host.undo(ms(4200));
     look(4200, 5000);

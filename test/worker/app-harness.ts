@@ -10,8 +10,8 @@ import * as workshop from '../../src/store/app/lazy-features.ts';
 import type { AppPorts } from '../../src/store/app/ports.ts';
 import type { Storage } from '../../src/store/state/storage.ts';
 import type { State } from '../../src/store/state/state.ts';
-import type { OpenChannel } from '../../src/worker/run/channel.ts';
-import type { FromWorker, ToWorker } from '../../src/worker/run/messages.ts';
+import type { OpenChannel } from '../../src/worker/client/channel.ts';
+import type { FromWorker, ToWorker } from '../../src/worker/shared/messages.ts';
 import { openMailbox } from '../../src/worker/run/mailbox.ts';
 import { serve } from '../../src/worker/run/serve.ts';
 import type { ServePorts } from '../../src/worker/run/serve.ts';
@@ -31,8 +31,6 @@ export interface AppHarness {
   /** Makes workers stop responding until another is opened. `breakLine` crashes the newest worker. */
   readonly silence: () => void;
   readonly breakLine: () => void;
-  /** Crashes the oldest open worker. */
-  readonly breakOldest: () => void;
   readonly workersOpened: () => number;
   readonly workersLeft: () => number;
 }
@@ -62,7 +60,7 @@ export interface AppHarnessOptions {
   /** Called with every message posted to a worker. */
   readonly onPost?: (message: ToWorker) => void;
   /** Lazy-loads the full engine. If omitted, the full engine is available from the start. */
-  readonly fetchJudged?: () => Promise<typeof createSimulation>;
+  readonly loadFullEngine?: () => Promise<typeof createSimulation>;
 }
 
 const storageIn = (entries: Map<string, string>): Storage => ({
@@ -87,7 +85,7 @@ export function openAppHarness(options: AppHarnessOptions = {}): AppHarness {
   const open: (() => void)[] = [];
   let tick: (elapsedMs: number) => void = () => undefined;
 
-  const openLine: OpenChannel = (hear, died) => {
+  const openChannel: OpenChannel = (hear, died) => {
     opened++;
     silent = false;
     open.push(died);
@@ -106,9 +104,9 @@ export function openAppHarness(options: AppHarnessOptions = {}): AppHarness {
       later: (work) => mail.push(() => (closed || silent ? undefined : work())),
       studies: (then) => then(QueryRunner),
     };
-    const { fetchJudged } = options;
-    const hearServer = fetchJudged
-      ? openMailbox({ ...served, fetchJudged })
+    const { loadFullEngine } = options;
+    const hearServer = loadFullEngine
+      ? openMailbox({ ...served, loadFullEngine })
       : serve({ ...served, createSimulation: options.createSimulation ?? createSimulation });
     return {
       post: (message: ToWorker, transfer) => {
@@ -124,7 +122,7 @@ export function openAppHarness(options: AppHarnessOptions = {}): AppHarness {
   };
 
   const ports: AppPorts = {
-    openLine,
+    openChannel,
     storage: storageIn(saved),
     tab: storageIn(tab),
     everyFrame: (callback) => {
@@ -179,7 +177,6 @@ export function openAppHarness(options: AppHarnessOptions = {}): AppHarness {
       silent = true;
     },
     breakLine: () => open.at(-1)?.(),
-    breakOldest: () => open[0]?.(),
     workersOpened: () => opened,
     workersLeft: () => open.length,
   };

@@ -19,13 +19,13 @@ function change(next: Partial<typeof page>): void {
 }
 const OPENING = 'opening';
 
-vi.mock('../../src/store/app/lazy-module.ts', () => ({ late: () => ({ now: () => ({}) }) }));
+vi.mock('../../src/store/app/lazy-module.ts', () => ({ lazyModule: () => ({ now: () => ({}) }) }));
 vi.mock('../../src/store/app/create-app.ts', () => ({
   createApp: ({ address }: AppPorts) => ({
     // Called by autosave when another system is chosen.
     turn: () => address.turn?.(),
     store: {
-      getState: () => ({ ...page, beat: null }),
+      getState: () => ({ ...page, openingStep: null }),
       subscribe: (listener: (typeof listeners)[0]) => listeners.push(listener),
     },
     actions: {

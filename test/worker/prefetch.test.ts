@@ -16,7 +16,7 @@ const AT = ms(6000);
 const RUN = runOf({ scenario: 'mumbai', mode: 'cp', settings: [{ path: 'crowd.size', value: 4 }] });
 const ISLAND = ['mahim-causeway', 'dadar-sion-rail', 'harbour'];
 const LAPTOP: Device = { hardwareConcurrency: 2 };
-/** With this clock the run is slow enough to prefetch but too short for a standby worker. */
+/** With this clock the run is slow enough to prefetch. */
 const LOOK_MS = 0.2;
 const SAVING: Device = { ...LAPTOP, connection: { saveData: true } };
 
@@ -172,23 +172,13 @@ describe('a prefetched mode', () => {
   test('never stands beside the readings of the mode before', () => {
     const link = encodeLink({ run: runOf({ scenario: 'merging', mode: 'ap' }), playhead: AT });
     const { app, state, rest, choose } = openAtRest({ fragment: link.ok ? link.value : '' });
-    app.actions.travel({ kind: 'readings', readings: ['{"measure":"ok"}'], wanted: true });
+    app.actions.requestTimeline({ kind: 'readings', readings: ['{"measure":"ok"}'], wanted: true });
     rest();
-    expect(state().travels?.readings).toBeTruthy();
+    expect(state().timelineResults?.readings).toBeTruthy();
     expect(choose('cp')).toBe(0);
-    expect(state().travels?.readings).toBeNull();
+    expect(state().timelineResults?.readings).toBeNull();
     rest();
-    expect(state().travels?.readings).toBeTruthy();
-  });
-
-  test('replaces the previous mode’s standby worker with its own', () => {
-    const { rest, choose, workersLeft } = openAtRest({ lookMs: 1 });
-    for (const mode of ['ap', 'cp'] as const) {
-      rest(400);
-      expect(workersLeft()).toBe(4);
-      choose(mode);
-      expect(workersLeft()).toBe(3);
-    }
+    expect(state().timelineResults?.readings).toBeTruthy();
   });
 
   test('supports seeking through its past, and undo returns without a replay', () => {

@@ -1,25 +1,16 @@
 /** An off-screen run that follows the playhead in its own worker. */
 import { isSameExceptInterventions, isSameRun, sameUntil } from '../../engine/index.ts';
 import type { Micros, Run, Scenario } from '../../engine/index.ts';
-import { EngineClient } from '../../worker/run/client.ts';
-import type { Frame } from '../../worker/run/frame.ts';
-import type { EngineListener } from '../../worker/run/listener.ts';
-import type { OpenChannel } from '../../worker/run/channel.ts';
-import type { RunFailure, Outlook } from '../../worker/run/messages.ts';
-import type { RunSummary } from '../../worker/run/slice-types.ts';
+import { EngineClient } from '../../worker/client/client.ts';
+import type { EngineListener } from '../../worker/client/listener.ts';
+import type { OpenChannel } from '../../worker/client/channel.ts';
+import type { RunFailure } from '../../worker/shared/messages.ts';
+import type { RunSummary } from '../../worker/shared/slice-types.ts';
 import { countAhead } from '../run/meter-counts.ts';
-import type { SliceOfRun } from '../run/run-view.ts';
+import type { PrefetchedSnapshot, SliceOfRun } from '../run/run-view.ts';
 
 /** Real-time interval for following a moving playhead. A worker sends five summaries per second. */
 const FOLLOW_MS = 215;
-
-/** Everything needed to render one moment of a run. */
-export interface PrefetchedSnapshot {
-  readonly scenario: Scenario;
-  readonly slice: RunSummary;
-  readonly frame: Frame;
-  readonly outlook: Outlook;
-}
 
 type Shown = Scenario['shown'] | null;
 
@@ -40,7 +31,7 @@ export class PrefetchedRun {
   private isNear = false;
   private sinceCaughtUpMs = Infinity;
 
-  private readonly heard: EngineListener = {
+  private readonly listener: EngineListener = {
     onLoaded: (scenario) => {
       this.picture = { scenario };
     },
@@ -64,12 +55,12 @@ export class PrefetchedRun {
     onReached: ignore,
     onFeed: ignore,
     onInside: ignore,
-    onActed: ignore,
+    onIntervened: ignore,
     onFound: ignore,
   };
 
-  constructor(openLine: OpenChannel) {
-    this.client = new EngineClient(openLine, this.heard);
+  constructor(openChannel: OpenChannel) {
+    this.client = new EngineClient(openChannel, this.listener);
   }
 
   get hasFailed(): boolean {
@@ -78,8 +69,8 @@ export class PrefetchedRun {
 
   /** True if the worker has this run loaded, ignoring differences in interventions. */
   hosts(run: Run): boolean {
-    const { tape } = this.client;
-    return tape !== null && isSameExceptInterventions(tape.run, run);
+    const { checkpoint } = this.client;
+    return checkpoint !== null && isSameExceptInterventions(checkpoint.run, run);
   }
 
   /** Switches to `run`, keeping the already simulated common prefix. Drops replies still in flight. */
@@ -87,13 +78,13 @@ export class PrefetchedRun {
     const { client } = this;
     if (run === this.target && shown === client.focus) return;
     const isHosted = this.hosts(run);
-    const tape = { run, playhead: 0, frontier: 0, branches: [], undone: [] };
+    const checkpoint = { run, playhead: 0, frontier: 0, branches: [], undone: [] };
     this.target = run;
     this.reached = { time: isHosted ? this.reached.time : 0, settled: false };
     this.sinceCaughtUpMs = Infinity;
     client.focus = shown;
-    if (isHosted) client.retape(tape);
-    else client.load(tape);
+    if (isHosted) client.reload(checkpoint);
+    else client.load(checkpoint);
   }
 
   /** Call once per animation frame. Requests the playhead's frame, advancing by at most `stride`. */
@@ -132,6 +123,7 @@ export class PrefetchedRun {
   /** After a swap, takes over the client that was on screen, with its last summary. */
   adopt(client: EngineClient, latest: SliceOfRun | null): void {
     this.client = client;
+    client.listener = this.listener;
     this.trouble = client.hasFailed ? 'broke' : null;
     this.target = null;
     this.latest = latest;

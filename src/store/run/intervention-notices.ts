@@ -1,6 +1,6 @@
 /** Notices for an intervention that was applied, was undone, or would change nothing. */
 import type { Intervention } from '../../engine/index.ts';
-import type { UntimedIntervention } from '../../worker/run/messages.ts';
+import type { UntimedIntervention } from '../../worker/shared/messages.ts';
 import type { Notice } from '../state/state.ts';
 
 /** Interventions whose effect is visible on the page. All others need a notice. */
@@ -15,10 +15,10 @@ export const needsFaultNotice = <Act extends UntimedIntervention | Intervention>
 /** Returns null if the effect is visible without a notice. */
 export const doneNotice = (intervention: UntimedIntervention): Notice | null =>
   needsFaultNotice(intervention)
-    ? { key: 'handDone', parameters: {}, action: 'undo', hand: intervention }
+    ? { key: 'handDone', parameters: {}, action: 'undo', intervention }
     : null;
 
 export const nothingNotice = (intervention: UntimedIntervention | null): Notice =>
   intervention === null || intervention.kind === 'invoke'
     ? { key: 'changesNothing', parameters: {} }
-    : { key: 'handNothing', parameters: {}, hand: intervention };
+    : { key: 'handNothing', parameters: {}, intervention };

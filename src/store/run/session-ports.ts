@@ -1,6 +1,6 @@
 /** The inputs and callbacks of a session. */
 import type { Micros, InterventionRefusal } from '../../engine/index.ts';
-import type { Outlook, RunCheckpoint } from '../../worker/run/messages.ts';
+import type { Outlook, RunCheckpoint } from '../../worker/shared/messages.ts';
 
 /** Constraints on playback other than the pause button. */
 export interface Limits {
@@ -30,7 +30,7 @@ export interface LoadOptions {
 export interface Reports {
   readonly onRefusal: (refusal: InterventionRefusal) => void;
   /** Called after an intervention, undo or redo is applied. */
-  readonly onActed: () => void;
+  readonly onIntervened: () => void;
   /** Called when another run starts loading. Pending interventions on the old run get no reply. */
   readonly onLoad: () => void;
   /** Called when the requested run failed and a fallback replaces it. */

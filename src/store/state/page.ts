@@ -1,7 +1,7 @@
 /** State types for panels and notices. */
 import type { FoundViolation, Micros, OperationRecord } from '../../engine/index.ts';
-import type { UntimedIntervention } from '../../worker/run/messages.ts';
-import type { Feed, ServiceInspection } from '../../worker/run/slice-types.ts';
+import type { UntimedIntervention } from '../../worker/shared/messages.ts';
+import type { Feed, ServiceInspection } from '../../worker/shared/slice-types.ts';
 import type { Panel } from './panels.ts';
 
 export type { Panel } from './panels.ts';
@@ -14,7 +14,7 @@ export interface Notice {
   readonly action?: 'undo' | 'redo' | 'play' | 'start-again' | 'cut-for-me';
   readonly fibre?: string;
   /** The intervention that the notice describes. Its text is lazy-loaded with "Break more". */
-  readonly hand?: UntimedIntervention;
+  readonly intervention?: UntimedIntervention;
 }
 
 /** The moment that "See why" shows on the map: how an operation missed a payment. */

@@ -1,14 +1,14 @@
 /** Chooses the caption from the run's actual state, never from a fixed script. */
 import type { FoundViolation, Mode, OperationRecord, Scenario } from '../../engine/index.ts';
+import { strandedSites } from '../../engine/index.ts';
 import {
   hasVoterMajority,
   levelsOf,
   mainService,
   enabledBugs,
-  strandedSites,
   votesOf,
-} from '../../store/run/groups.ts';
-import type { QuorumNeed } from '../../store/run/groups.ts';
+} from '../../worker/shared/groups.ts';
+import type { QuorumNeed } from '../../worker/shared/groups.ts';
 import { isVoted, isTuned, currentMode } from '../../store/run/main-service.ts';
 import type { Group, OperationFact, OpeningFacts, State } from '../../store/state/state.ts';
 import type { Messages } from '../../i18n/en.ts';
@@ -27,7 +27,7 @@ export interface CaptionText {
 
 type CaptionState = Pick<
   State,
-  | 'beat'
+  | 'openingStep'
   | 'asked'
   | 'facts'
   | 'slice'
@@ -48,10 +48,10 @@ export const plainCaption = (main: string, small: string | null = null): Caption
 
 /** Returns the current caption, for both the opening and free play. */
 export function captionText(words: Messages, state: CaptionState): CaptionText {
-  if (state.beat === null) return freeText(words, state);
+  if (state.openingStep === null) return freeText(words, state);
   const { opening } = words;
   const { facts } = state;
-  switch (state.beat) {
+  switch (state.openingStep) {
     case 'hello':
       return plainCaption(opening.hello);
     case 'agree':

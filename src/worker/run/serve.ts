@@ -3,20 +3,19 @@
  * messages; the entry point supplies the clock and the transport.
  */
 import type { Run, Simulation } from '../../engine/index.ts';
-import { FeedSender } from './feed-delta.ts';
-import { STANDBY_RUN_ID } from './messages.ts';
+import { FeedSender } from '../shared/feed-delta.ts';
 import type {
-  Acted,
+  InterventionResult,
   RunQueryResult,
   FromWorker,
   RunId,
   RunCheckpoint,
   ToWorker,
-} from './messages.ts';
-import { measureMetrics } from './metrics.ts';
-import type { Metrics } from './metrics.ts';
+} from '../shared/messages.ts';
+import { measureMetrics } from '../shared/metrics.ts';
+import type { Metrics } from '../shared/metrics.ts';
 import { RunHost } from './run-host.ts';
-import { SliceSender } from './slice-delta.ts';
+import { SliceSender } from '../shared/slice-delta.ts';
 import type { QueryRunner } from './queries.ts';
 
 export interface ServePorts {
@@ -33,8 +32,6 @@ export interface ServePorts {
 const SLICE_MS = 8;
 /** Wall time spent catching up to a requested frame before replying. */
 const FRAME_MS = 8;
-/** Wall time per step of a standby worker. Longer, because no frame is waiting on it. */
-const FOLLOW_MS = 32;
 /** Interval between metrics updates during a long seek. Shorter seeks send none, or the charts would flicker. */
 const PROGRESS_MS = 125;
 
@@ -72,32 +69,19 @@ function answerFrame(
   if (senders) senders.progressMs = undefined;
   const frame = host.frame(time, FRAME_MS, spare ?? undefined);
   const transfer = frame.block.buffer instanceof ArrayBuffer ? [frame.block.buffer] : [];
-  const slice = (frame.slice && senders?.slices.pack(frame.slice, host.tape.run)) ?? null;
+  const slice = (frame.slice && senders?.slices.pack(frame.slice, host.checkpoint.run)) ?? null;
   const feed = (frame.feed && senders?.feed.pack(frame.feed)) ?? null;
   post({ type: 'frame', runId, ...frame, slice, feed, cost }, transfer);
-}
-
-/** Advances a standby worker's run without producing a frame. */
-function follow(
-  { post }: ServePorts,
-  host: RunHost,
-  { runId, time }: ToWorker & { type: 'follow' },
-): void {
-  post({ type: 'reached', runId, time: host.follow(time, FOLLOW_MS), cost: host.cost }, []);
 }
 
 type ChangeRequest = Extract<ToWorker, { readonly question: number }>;
 
 /** Applies an intervention, adopt, undo, redo or repair-all request to the host. */
-function applyChange(host: RunHost, request: ChangeRequest): Acted {
-  if (request.type === 'act') return host.act(request.time, ...request.hands);
+function applyChange(host: RunHost, request: ChangeRequest): InterventionResult {
+  if (request.type === 'intervene') return host.intervene(request.time, ...request.interventions);
   if (request.type === 'adopt') return host.adopt(request.time, request.interventions);
+  if (request.type === 'repair-all') return host.repairAll(request.time);
   return host[request.type](request.time);
-}
-
-function applyAndReply({ post }: ServePorts, host: RunHost, request: ChangeRequest): void {
-  const { runId, question } = request;
-  post({ type: 'acted', runId, question, acted: applyChange(host, request) }, []);
 }
 
 /** Starts a query, lazy-loading the query code if necessary. */
@@ -119,9 +103,9 @@ function startQuery(
 }
 
 /** Returns a host for the checkpoint, reusing `known` and its simulation if it hosts the same run. */
-function hostOf(tape: RunCheckpoint, known: RunHost | undefined, ports: ServePorts): RunHost {
-  if (!known?.plays(tape.run)) return new RunHost(tape, ports);
-  known.take(tape);
+function hostOf(checkpoint: RunCheckpoint, known: RunHost | undefined, ports: ServePorts): RunHost {
+  if (!known?.plays(checkpoint.run)) return new RunHost(checkpoint, ports);
+  known.take(checkpoint);
   return known;
 }
 
@@ -187,10 +171,10 @@ export function serve(ports: ServePorts): (message: ToWorker) => void {
     ports.post({ type: 'loaded', runId, scenario: host.scenario }, []);
   };
 
-  const load = ({ runId, tape, from = STANDBY_RUN_ID }: ToWorker & { type: 'load' }): void => {
+  const load = ({ runId, checkpoint, from = runId }: ToWorker & { type: 'load' }): void => {
     const [known, previousSenders] = [hosts.get(from), senders.get(from)];
     drop(from);
-    present(runId, hostOf(tape, known, ports), previousSenders?.slices);
+    present(runId, hostOf(checkpoint, known, ports), previousSenders?.slices);
   };
 
   const answer = (host: RunHost, message: ToWorker): void => {
@@ -199,21 +183,20 @@ export function serve(ports: ServePorts): (message: ToWorker) => void {
       case 'frame':
         answerFrame(ports, host, senders.get(runId), message);
         return;
-      case 'follow':
-        follow(ports, host, message);
-        return;
       case 'watch':
       case 'look-at':
       case 'inspect':
         updateSubscriptions(host, senders.get(runId), message);
         return;
-      case 'act':
+      case 'intervene':
       case 'adopt':
       case 'undo':
       case 'redo':
-      case 'mend':
-        applyAndReply(ports, host, message);
+      case 'repair-all': {
+        const result = applyChange(host, message);
+        ports.post({ type: 'intervened', runId, question: message.question, result }, []);
         return;
+      }
       case 'branches':
         host.branches = message.branches;
         return;
@@ -240,7 +223,6 @@ export function serve(ports: ServePorts): (message: ToWorker) => void {
       const host = hosts.get(runId);
       if (host) answer(host, message);
     });
-    // A standby worker simulates only as far as it is asked, never ahead.
-    if (hosts.size > 0 && runId !== STANDBY_RUN_ID) keepWorking();
+    if (hosts.size > 0) keepWorking();
   };
 }

@@ -1,7 +1,7 @@
 /** An exercise: each goal condition with its live value, and the controls for solving it. */
 import { useEffect, useState } from 'react';
 import type { Condition, Dimension } from '../../../engine/index.ts';
-import { settingCombinations, isMet, readingsIn } from '../../../store/lesson/form.ts';
+import { settingCombinations, isMet, readingsIn } from '../../../engine/index.ts';
 import { isSpaceTried } from '../../../store/lesson/progress.ts';
 import { useActions, useApp } from '../../base/context.ts';
 import { usePlayer } from '../../panels/learn/kit.ts';
@@ -59,7 +59,7 @@ export function LessonTask(props: StepProps) {
               key={index}
               type="button"
               className="button quiet"
-              onClick={() => actions.hand(offer)}
+              onClick={() => actions.intervene(offer)}
             >
               {lessonActionText(context, scenario, offer)}
             </button>
