@@ -10,7 +10,7 @@ export interface Piece {
 }
 
 /** Font size of words (WORD) and width of a cell (CELL), relative to the digits' font size. */
-export const WORD = 0.6;
+const WORD = 0.6;
 const CELL = 0.6;
 
 export function piecesOf(value: string): readonly Piece[] {

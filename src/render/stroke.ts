@@ -64,7 +64,7 @@ const selfCrossingLoop = (line: readonly Point[]): Point[] | null => {
 };
 
 /** Returns the loop formed by a line whose ends meet or that crosses itself, if it encloses a node. Otherwise null. */
-export const enclosingLoop = (
+const enclosingLoop = (
   line: readonly Point[],
   nodes: readonly Point[],
   pointer: PointerKind,

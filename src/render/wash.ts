@@ -15,7 +15,7 @@ export interface WashGroup {
 }
 
 /** One side's part of one landmass. Must be drawn clipped to that landmass. */
-export interface WashArea {
+interface WashArea {
   readonly land: string;
   readonly pattern: 1 | 2 | 3;
   /** Closed rings, or null for the whole landmass. */

@@ -4,7 +4,7 @@ import { count } from '../format.ts';
 const numbers = ['No', 'One', 'Two', 'Three', 'Four', 'Five'];
 export const inWords = (n: number): string => numbers[n] ?? count(n);
 /** True if a name takes a plural verb, e.g. "BKC and Andheri" or "The western suburbs". */
-export const many = (name: string): boolean => / and |suburbs$/i.test(name);
+const many = (name: string): boolean => / and |suburbs$/i.test(name);
 export const isCutOff = (cut: string): string => `${cut} ${many(cut) ? 'are' : 'is'} cut off.`;
 export const noMajority = (side: string): string =>
   `${side} ${many(side) ? 'have' : 'has'} no majority`;

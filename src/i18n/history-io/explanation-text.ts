@@ -17,7 +17,7 @@ export interface ExplainedOperationLike {
 }
 
 /** An ordering constraint between two operations, by index: `from` must come before `to`. */
-export interface Because {
+interface Because {
   readonly from: number;
   readonly to: number;
   readonly why: keyof RecordMessages['explanation']['because'];

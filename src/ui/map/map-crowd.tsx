@@ -9,7 +9,7 @@ import { textWidth } from '../../render/text-width.ts';
 import { AS_IMAGE } from './roles.ts';
 import './map-crowd.css';
 
-export const CLIENT_MARK_OUTCOMES: readonly ClientOutcome[] = [
+const CLIENT_MARK_OUTCOMES: readonly ClientOutcome[] = [
   'answered',
   'refused',
   'unknown',

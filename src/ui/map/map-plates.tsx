@@ -165,7 +165,7 @@ const SWATCH_SPACE = 1.45;
 const PART_GAP = 1.2;
 
 /** Size of the stroke tooltip for the given text. */
-export const bubbleSize = (layout: MapLayout, parts: readonly BubblePart[]): ViewportSize => {
+const bubbleSize = (layout: MapLayout, parts: readonly BubblePart[]): ViewportSize => {
   const size = bubbleType(layout);
   const inner = parts.reduce(
     (sum, { text, pattern }) =>

@@ -16,7 +16,7 @@ import { drawnPlates } from './lazy-parts.tsx';
 import type { Stroke } from './use-stroke.ts';
 
 /** One frame to paint. A changed `epoch` (after a seek or restart) clears the lost-message crosses. */
-export interface PainterFrame {
+interface PainterFrame {
   readonly dots: readonly DotModel[];
   readonly epoch?: number;
 }

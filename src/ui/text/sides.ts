@@ -15,7 +15,7 @@ export function cityIn({ sites, hosts }: Scenario): (place: string) => string {
   return (place) => (isOne || !machines.has(place) ? place : (cities.get(place) ?? place));
 }
 
-export const hasCities = ({ sites }: Scenario): boolean =>
+const hasCities = ({ sites }: Scenario): boolean =>
   new Set(sites.flatMap(({ region }) => region ?? [])).size > 1;
 
 /** True if a partition can split a city: there are several cities and one has several hosts. */

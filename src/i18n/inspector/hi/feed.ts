@@ -220,4 +220,3 @@ const written = (it: ValueNounsHi): FeedWords => ({
 });
 
 export const about = (name: ValueKind): FeedWords => written(valueNouns[name]);
-export const feed = about('rupees');

@@ -91,7 +91,7 @@ export function PlayTool({ className }: { readonly className?: string }) {
 }
 
 /** Label of the opening step's main button, or null if the step has no such button. */
-export function promptLabel(words: Messages, asked: State['asked']): string | null {
+function promptLabel(words: Messages, asked: State['asked']): string | null {
   switch (asked) {
     case 'cut':
       return words.buttons.cutForMe;

@@ -47,7 +47,7 @@ export function PhoneButtons(props: PhoneOwnerProps & { readonly index: number }
   );
 }
 
-export function Pay(props: PhoneOwnerProps & { readonly index: number }) {
+function Pay(props: PhoneOwnerProps & { readonly index: number }) {
   const words = useMessages();
   const actions = useActions();
   const { app, screen } = useShell();

@@ -1,17 +1,8 @@
 /** Derives a run's fault intervals, per kind, from its scripted and user interventions. */
 import type { Intervention, Micros, Run, Scenario } from '../../../engine/index.ts';
 
-export const BAND_KINDS = [
-  'cut',
-  'down',
-  'paused',
-  'blocked',
-  'held',
-  'storm',
-  'slow',
-  'skew',
-] as const;
-export type BandKind = (typeof BAND_KINDS)[number];
+const BAND_KINDS = ['cut', 'down', 'paused', 'blocked', 'held', 'storm', 'slow', 'skew'] as const;
+type BandKind = (typeof BAND_KINDS)[number];
 
 export interface Band {
   readonly kind: BandKind;

@@ -16,7 +16,7 @@ import { linkActions, clientMoveActions, replicaActions } from './tap-actions.ts
 import { faultTextContext } from '../../text/fault-text-context.ts';
 import { hostsNow } from './use-fault-panel-context.ts';
 
-export interface FaultLayers extends MapLayers {
+interface FaultLayers extends MapLayers {
   /** The host's faults, for its accessible label; '' if there are none. */
   readonly ofSign: (host: string) => string;
   readonly ofCable: (fibre: string) => string;

@@ -25,10 +25,10 @@ interface MarksProps {
   readonly slice: RunSummary;
 }
 
-export const tagSize = ({ unit }: MapLayout): number => Math.max(12, 0.78 * unit);
+const tagSize = ({ unit }: MapLayout): number => Math.max(12, 0.78 * unit);
 
 /** A small one-line label on the map. */
-export function FaultTag({ rect, text, size }: { rect: Rect; text: string; size: number }) {
+function FaultTag({ rect, text, size }: { rect: Rect; text: string; size: number }) {
   return (
     <g className="map-tag">
       <rect {...rect} rx={3} />

@@ -10,7 +10,7 @@ import { capital } from '../../text/fault-text-context.ts';
 import type { FaultTextContext } from '../../text/fault-text-context.ts';
 
 /** Duration of a timed hold: long enough for the message to arrive after any that it raced with. */
-export const TIMED_HOLD: Micros = 1_000_000;
+const TIMED_HOLD: Micros = 1_000_000;
 
 /** Describes a message and its operation: "Asha’s request · pay ₹400". */
 export function flightText(

@@ -2,7 +2,7 @@
 import type { GridMessages } from '../../../i18n/grid/en.ts';
 import './grid.css';
 
-export interface Figure {
+interface Figure {
   readonly text: string;
   readonly failed: boolean;
 }

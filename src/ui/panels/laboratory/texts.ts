@@ -9,9 +9,9 @@ type Estimate = { readonly low: number; readonly high: number };
 const withUnit = (value: string, unit: string): string => `${value}\u00a0${unit}`;
 /** Formats 0.999 as "99.9", without floating-point noise. */
 const hundredths = (share: number): string => String(Number((share * 100).toPrecision(12)));
-export const exactPercentText = (share: number): string => withUnit(hundredths(share), '%');
+const exactPercentText = (share: number): string => withUnit(hundredths(share), '%');
 const percentile = (share: number): string => `p${hundredths(share)}`;
-export const exactMillisText = (ms: number): string => withUnit(String(ms), 'ms');
+const exactMillisText = (ms: number): string => withUnit(String(ms), 'ms');
 
 /** A row's label. R and W, if any, are rendered separately. */
 export function subjectText(

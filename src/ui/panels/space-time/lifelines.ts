@@ -7,25 +7,25 @@ import { groupsOf, mainService } from '../../../store/run/groups.ts';
 import { focusOf } from '../../../store/run/focus.ts';
 import { slotsOf } from '../../text/slots.ts';
 
-export interface Lifeline {
+interface Lifeline {
   /** A replica slot, or a client c as -(c + 1). */
   readonly end: number;
   readonly kind: 'person' | 'copy';
 }
 
 /** A time interval. `to` is null if the interval is still open at the diagram's end. */
-export interface LifelineSpan {
+interface LifelineSpan {
   readonly from: Micros;
   readonly to: Micros | null;
 }
 
 /** A partition between the lifeline at index `above` and the next one. */
-export interface PartitionSpan extends LifelineSpan {
+interface PartitionSpan extends LifelineSpan {
   readonly above: number;
 }
 
 /** An interval in which a replica was down or paused. */
-export interface Absence extends LifelineSpan {
+interface Absence extends LifelineSpan {
   readonly end: number;
   readonly kind: 'down' | 'paused';
 }

@@ -22,14 +22,14 @@ export interface PlacedMessage {
   readonly message: DiagramMessage;
   readonly slant: Slant;
 }
-export interface PlacedOperation {
+interface PlacedOperation {
   readonly record: OperationRecord;
   readonly x1: number;
   readonly x2: number;
   readonly y: number;
   readonly open: boolean;
 }
-export interface PlacedNote {
+interface PlacedNote {
   readonly note: DiagramNote;
   readonly x: number;
   readonly y: number;
@@ -153,7 +153,7 @@ export const selectionKey = (chosen: DiagramSelection): string =>
     ? `note ${chosen.of.time} ${chosen.of.slot}`
     : `${chosen.kind} ${chosen.id}`;
 
-export const noteSelection = ({ time, slot }: DiagramNote): DiagramSelection => ({
+const noteSelection = ({ time, slot }: DiagramNote): DiagramSelection => ({
   kind: 'note',
   of: { time, slot },
 });

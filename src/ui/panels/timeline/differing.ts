@@ -10,7 +10,7 @@ import type { OperationDifference, ComparedOutcome } from '../../../store/state/
  * - other: everything else
  */
 export const SORTS = ['survives', 'succeeds', 'fails', 'vanishes', 'other'] as const;
-export type Sort = (typeof SORTS)[number];
+type Sort = (typeof SORTS)[number];
 export type Sorted = Readonly<Record<Sort, readonly OperationDifference[]>>;
 
 const recordOf = ({ here, there }: OperationDifference) => (here ?? there)!;
