@@ -11,7 +11,7 @@ import type { UnplacedSign } from './clear-signs.ts';
 import { clipped, clockwise, smoothed, thinned } from './coast.ts';
 import { fitMarkers } from './fit.ts';
 import type { Marker } from './fit.ts';
-import { grown, squareAround } from './geometry.ts';
+import { contains, grown, overlaps, squareAround } from './geometry.ts';
 import type { Point, Rect } from './geometry.ts';
 import { PROJECTIONS } from './projection.ts';
 import { signMeasures, placeSign, signRect, signSize } from './sign-box.ts';
@@ -311,11 +311,16 @@ function arrange(
   const clashes = clashesOf(around);
   const othersOf = (rect: Rect) => signs.map((sign) => sign.rect).filter((other) => other !== rect);
   const hidden = signs.reduce((sum, { rect }) => sum + clashes(rect, othersOf(rect)).hidden, 0);
-  return { project, around, signs, hidden };
+  const isUnreadable = signs.some(
+    ({ rect }) =>
+      !contains({ x: 0, y: 0, ...size }, rect) ||
+      [...overlays, ...othersOf(rect)].some((other) => overlaps(rect, other)),
+  );
+  return { project, around, signs, hidden, isUnreadable };
 }
 
-/** Scale factors tried in turn while signs still cover something. Not used on a projector. */
-const SMALLER = [0.92, 0.84, 0.76];
+/** Scale factors tried in turn while signs still cover something. On a projector, and the last, only while one cannot be read. */
+const SMALLER = [0.92, 0.84, 0.76, 0.68];
 
 /** Lays out the map. Deterministic; text widths are generous estimates. */
 export const layOut = (
@@ -337,8 +342,9 @@ export const layOut = (
     arrange(atlas, size, texts, { kind, unit: share * unit, room: presenter, overlays });
   const isProjected = presenter === 'part' || (presenter && kind === 'wide' && letter === 1);
   let best = at(1);
-  for (const share of isProjected ? [] : SMALLER) {
-    if (best.hidden === 0) break;
+  for (const share of SMALLER) {
+    const isLast = share === SMALLER.at(-1);
+    if (isProjected || isLast ? !best.isUnreadable : best.hidden === 0) break;
     const smaller = at(share);
     if (smaller.hidden < best.hidden) best = smaller;
   }

@@ -27,6 +27,8 @@ export interface SignModel {
   readonly note?: string;
   /** It shows another service than the one that is looked at. */
   readonly isOtherService?: boolean;
+  /** Set, to the words for it, if the service that is looked at cannot reach this host. */
+  readonly cutOff?: string;
   readonly isNegative?: boolean;
   /** True if the replica is missing an acknowledged write. Drawn as a folded corner. */
   readonly stale: boolean;

@@ -54,6 +54,8 @@ it('by keys alone: a payment is Pending, the phone knows less than the trail, an
   press('1');
   house.until(({ slice }) => slice.groups.length > 1);
   expect(caption()).toBe('Network partition: Bengaluru bank is cut off. The others go on.');
+  await tag('Bengaluru bank: cut off');
+  expect(screen.getAllByRole('img', { name: /: cut off$/ })).toHaveLength(1);
   press('q');
   house.until((state) => trailOf(state)?.heard != null);
   expect(phone()).toHaveTextContent(

@@ -79,6 +79,14 @@ it('performs each action at its time, however quickly one skips ahead', () => {
   expect(seconds).toEqual([0, 7, 11]);
 });
 
+it('shows, of a crowd’s wallets, one that two cities overdraw together', () => {
+  const system = BUILT_IN_SYSTEMS.find(({ scenario }) => scenario.name === 'paytm')!;
+  const one = system.tries!.find(({ id }) => id === 'crowd')!;
+  const { slice } = play(system, one, true);
+  expect(Object.keys(slice.contributions!).toSorted()).toEqual(['bengaluru', 'delhi']);
+  expect(slice.belowZero!['delhi']).toContain(one.view!.key);
+});
+
 describe.each(BUILT_IN_SYSTEMS)('$scenario.name', (system) => {
   it.each(system.tries ?? [])('$id reaches each caption, and stops at an ending', async (one) => {
     const { captions, run, playhead, playing, parked } = play(system, one);

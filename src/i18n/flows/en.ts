@@ -77,6 +77,7 @@ export const en = {
     unfinished: 'unfinished',
     account: (name: string) => `${name}’s account`,
     offline: 'offline',
+    cutOff: 'cut off',
     status: 'status?',
     here: (amount: string) => `${amount} here`,
     belowZero: 'below zero',

@@ -78,6 +78,7 @@ export const hiLatn: FlowMessages = {
     unfinished: 'adhoore',
     account: (name) => `${name} ka account`,
     offline: 'offline',
+    cutOff: 'network kata',
     status: 'status?',
     here: (amount) => `yahan ${amount}`,
     belowZero: 'minus mein',

@@ -78,6 +78,7 @@ export const hi: FlowMessages = {
     unfinished: 'अधूरे',
     account: (name) => `${name} का खाता`,
     offline: 'ऑफ़लाइन',
+    cutOff: 'नेटवर्क कटा',
     status: 'स्टेटस?',
     here: (amount) => `यहाँ ${amount}`,
     belowZero: 'माइनस में',

@@ -10,7 +10,8 @@ export const en = {
   show: 'Show me',
   showThis: (p: { title: string }) => `Show me: ${p.title}`,
   skip: 'Skip ahead',
-  nextTry: 'Next try',
+  another: 'Another',
+  nextTry: 'Another try',
   /** Shown while a demonstration plays: its title and what to watch. */
   shown: (p: { title: string; see: string }) =>
     `${p.title}${p.title.endsWith('?') ? '' : '.'} ${p.see}`,

@@ -7,6 +7,7 @@ import type { StoredValueKind } from '../../store/run/focus.ts';
 import type { Messages } from '../../i18n/en.ts';
 import { count } from '../../i18n/format.ts';
 import type { ShellContext } from './context.ts';
+import { storyTime } from './story-clock.ts';
 
 /** Fallback until the messages load: plain numbers without a unit. */
 const bare = (words: Messages): Messages => ({
@@ -20,33 +21,42 @@ const withoutUnit = (kept: StoredValueKind): StoredValueKind =>
 
 export function useFocusedShell(shell: ShellContext): ShellContext {
   const { app, words: from, language, system } = shell;
-  const [unit, darkens, view] = useStore(
+  const [unit, darkens, view, holdsTime] = useStore(
     app.store,
     useShallow(({ scenario }) => {
       const { kept, settings, service, key } = focusOf(scenario);
-      return [kept, settings.dynamo?.darkAfter !== undefined, `${service}.${key}`] as const;
+      // Also under another strategy, whose run may be shown beside this one.
+      const isTime =
+        scenario.clients.some((one) => one.service === service && one.workload?.writesTime) ||
+        Object.values(scenario.strategies ?? {})
+          .flat()
+          .some(({ path }) => path.endsWith('.writesTime'));
+      return [kept, settings.dynamo?.darkAfter !== undefined, `${service}.${key}`, isTime] as const;
     }),
   );
   const [value, write, read, noun] = ['value', 'write', 'read', 'noun'].map(
     (part) => system?.text[`${part}.${view}`],
   );
   const kept = system?.record.text && value !== undefined ? withoutUnit(unit) : unit;
+  const clock = holdsTime && kept === 'board' ? system?.record.clock : undefined;
   const subject = useMemo(() => ({ from, kept, darkens }), [from, kept, darkens]);
   // `words` is null if they could not be fetched.
   const [loaded, setLoaded] = useState<{ subject: object; words: Messages | null }>();
   useEffect(() => {
     if (kept === 'rupees') return undefined;
     let wanted = true;
+    // Smaller values are what phones and other strategies write.
+    const format = clock && ((n: number) => (n < 1000 ? count(n) : storyTime(clock, n * 1000)));
     void import('../../i18n/datatypes/page/index.ts')
       .then(({ wordsAbout }) =>
-        wordsAbout(from, language, kept, darkens, { value, write, read, noun }),
+        wordsAbout(from, language, kept, darkens, { value, write, read, noun, format }),
       )
       .catch(() => null)
       .then((words) => wanted && setLoaded({ subject, words }));
     return () => {
       wanted = false;
     };
-  }, [subject, from, language, kept, darkens, value, write, read, noun]);
+  }, [subject, from, language, kept, darkens, value, write, read, noun, clock]);
   if (kept === 'rupees') return shell;
   const here = loaded?.subject === subject;
   return { ...shell, kept, words: (here && loaded.words) || bare(from), wordless: !here };

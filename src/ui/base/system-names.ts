@@ -30,7 +30,9 @@ export function withNames(words: Messages, text: Table, scenario: Scenario): Mes
   const { sites, hosts, clients, fibres, cuts, services } = scenario;
   const placeIds = idsOf([...sites, ...hosts]);
   const places = namesOf(text, 'place', placeIds);
-  const people = namesOf(text, 'person', idsOf(clients));
+  // A key that no phone has stands for its owners.
+  const keys = Object.values(services).flatMap(({ initial }) => Object.keys(initial));
+  const people = namesOf(text, 'person', [...idsOf(clients), ...keys]);
   const sideIds = cuts.flatMap(({ groups }) => groups.map(({ name }) => name));
   const sides = namesOf(text, 'place', sideIds);
   const named = {

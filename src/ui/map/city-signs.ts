@@ -49,7 +49,7 @@ function signOf(words: Messages, place: string, copies: readonly SignModel[]): S
   const leads = copies.find((replica) => replica.leads !== undefined)?.leads;
   const [lamp = 'running'] = lamps;
   // Replicas of a service that is not looked at stand in one room: one that lags by a millisecond is no news.
-  const { value, note, isNegative } =
+  const { value, note, isNegative, cutOff } =
     copies.find((replica) => replica.lamp !== 'crashed') ?? copies[0]!;
   const shown = copies[0]?.isOtherService ? { value } : valueOf(words, copies);
   return {
@@ -58,6 +58,7 @@ function signOf(words: Messages, place: string, copies: readonly SignModel[]): S
     shortName: shortPlaceName(words, place),
     ...shown,
     ...(note !== undefined && { note }),
+    ...(cutOff && { cutOff }),
     ...(isNegative && { isNegative }),
     lamp: lamps.size === 1 ? lamp : 'running',
     leader: copies.some(({ leader }) => leader),

@@ -38,6 +38,7 @@ export interface MapSceneProps {
   readonly onEnterHost: (host: string) => void;
   readonly carried: DraggedPin | null;
   readonly onEnterPerson: ((client: string) => void) | undefined;
+  readonly tagLayerRef: (layer: SVGGElement | null) => void;
   readonly traffic: ReactNode;
   /** Extra layers: `onCables` above the cables and under the messages, `onSigns` above the value labels. */
   readonly onCables: ReactNode;
@@ -56,7 +57,7 @@ function SeaName({ layout, name }: { layout: MapLayout; name: string }) {
 
 /** The map's layers, bottom up. Messages are painted between cables and nodes, the stroke on top. */
 export function MapScene(props: MapSceneProps) {
-  const { sight: viewport, model, dimmed, drawing, bubble, plates } = props;
+  const { sight: viewport, model, dimmed, drawing, bubble, plates, tagLayerRef } = props;
   const { layout } = viewport;
   const { messagesRef, trailRef, bubbleRef } = props.targets;
   const ids = useId();
@@ -105,6 +106,7 @@ export function MapScene(props: MapSceneProps) {
         />
         <MapLeaders layout={layout} signs={model.signs} />
         <MapNodes layout={layout} dimmed={dimmed} />
+        <g ref={tagLayerRef} />
         {props.onSigns}
         {drawn && <drawn.MapChips layout={layout} chips={plates.chips} ids={ids} />}
         {drawn && model.counter && plates.counter && (

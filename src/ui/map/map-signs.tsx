@@ -199,7 +199,7 @@ export function SignBoard({
   const lampY = sign.stale && line === 0 ? band + (bottom - band) * 0.4 : middle;
   return (
     // The enclosing button's accessible name has the same content in full.
-    <g aria-hidden="true">
+    <g aria-hidden="true" data-cut-off={sign.cutOff && ''}>
       <rect
         className="map-board-casing"
         x={x - 0.1 * unit}

@@ -106,6 +106,8 @@ export interface TrafficProps {
   readonly signs: MapModel['signs'];
   /** Areas occupied by labels and overlays. */
   readonly taken: readonly Rect[];
+  /** Where tags are drawn: over the messages and nodes. */
+  readonly tagLayer: SVGGElement | null;
 }
 
 export interface HighlightLayers {
@@ -199,6 +201,7 @@ export function MapStage(props: MapStageProps) {
   const { layout } = viewport;
   const [focused, setFocused] = useState<string | null>(null);
   const [picked, setPicked] = useState<Picked>(null);
+  const [tagLayer, tagLayerRef] = useState<SVGGElement | null>(null);
   const [deaths, setDeaths] = useState(NO_FIBRES);
 
   const model = joinedChips(props.model, layout);
@@ -240,7 +243,7 @@ export function MapStage(props: MapStageProps) {
     >
       <span ref={probe} className="map-probe" />
       <MapScene
-        {...{ sight: viewport, model, washes, plates, marks, deaths, targets }}
+        {...{ sight: viewport, model, washes, plates, marks, deaths, targets, tagLayerRef }}
         drawing={stroke.drawing}
         dimmed={unreachable(layout, focused, new Set(cutBefore.keys()), layers?.deafTo)}
         parted={shown.groups.length > 1}
@@ -257,7 +260,7 @@ export function MapStage(props: MapStageProps) {
         onEnterHost={pick('sign')}
         carried={carry.carried}
         onEnterPerson={props.onCarry && pick('person')}
-        traffic={Traffic && <Traffic {...{ layout, taken }} signs={model.signs} />}
+        traffic={Traffic && <Traffic {...{ layout, taken, tagLayer }} signs={model.signs} />}
         onCables={both(layers?.onCables(layout), lit?.onCables(layout))}
         onSigns={both(layers?.onSigns(layout), lit?.onSigns(layout, taken))}
       />

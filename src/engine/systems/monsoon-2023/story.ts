@@ -66,7 +66,7 @@ export const STORY: Story = {
     ),
     night(
       'stay',
-      [takeBack('to-cp')],
+      [{ kind: 'strategy', name: 'stay' }],
       [
         [4.1, 'say.refused'],
         [5.1, 'say.ap'],

@@ -130,6 +130,8 @@ export const STORY: Story = {
     {
       id: 'crowd',
       ...WALLETS,
+      // Shared by Delhi and Bengaluru. With the page's first seed, the two overdraw it.
+      view: { service: 'wallet', key: `${WALLET}-32` },
       from: CUT.from,
       steps: [
         step(0, { kind: 'speed', factor: 4 }),

@@ -3,18 +3,23 @@ import { count } from '../../format.ts';
 
 /** `#` stands for the number; `one|other` gives two forms. */
 export type TermTemplates = Readonly<
-  Partial<Record<'value' | 'write' | 'read' | 'noun', string | undefined>>
+  Partial<Record<'value' | 'write' | 'read' | 'noun', string | undefined>> & {
+    /** Formats the number in `value`. */
+    format?: ((n: number) => string) | undefined;
+  }
 >;
 
-const counted = (template: string) => (n: number) =>
-  template
-    .split('|')
-    .at(n === 1 ? 0 : -1)!
-    .replace('#', count(n));
+const counted =
+  (template: string, format = count) =>
+  (n: number) =>
+    template
+      .split('|')
+      .at(n === 1 ? 0 : -1)!
+      .replace('#', format(n));
 
-export function termsOf({ value, write, read, noun }: TermTemplates) {
+export function termsOf({ value, write, read, noun, format }: TermTemplates) {
   return {
-    ...(value && { sign: counted(value) }),
+    ...(value && { sign: counted(value, format) }),
     ...(write && { button: counted(write) }),
     ...(read && { read }),
     ...(noun && { one: counted(noun)(1), many: counted(noun)(2) }),

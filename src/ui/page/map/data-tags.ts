@@ -1,6 +1,7 @@
 /** The tags beside signs: each host's part of a sum, keys below zero, open calls, circuit breakers, money in flight. */
 import { focusOf } from '../../../store/run/focus.ts';
 import type { RunSummary } from '../../../store/state/state.ts';
+import type { SignModel } from '../../../render/map-model.ts';
 import { count, rupees } from '../../../i18n/format.ts';
 import { LONG_QUEUE } from '../../map/map-crowd.tsx';
 import type { Tone } from '../../map/map-crowd.tsx';
@@ -109,9 +110,11 @@ function sumTags({ says: { map }, scenario }: FlowWords, slice: RunSummary): Dat
         signed(amount, isMoney),
       ),
     ),
-    ...Object.entries(belowZero).flatMap(([host, keys]) => {
-      if (keys.length === 0) return [];
+    ...Object.entries(belowZero).flatMap(([host, keys], i, all) => {
       const isShownKey = keys.length === 1 && keys[0] === key;
+      // Replicas that agree on a list of keys say it once.
+      const isSaid = all.slice(0, i).some(([, theirs]) => theirs.join() === keys.join());
+      if (keys.length === 0 || (isSaid && !isShownKey)) return [];
       const [full, short] = isShownKey
         ? [map.belowZero]
         : [map.keysBelowZero(keys.length, isMoney), map.keysBelowZero(keys.length, false)];
@@ -130,10 +133,18 @@ function sumTags({ says: { map }, scenario }: FlowWords, slice: RunSummary): Dat
 }
 
 /** The most important first: one that finds no free place is left out. */
-export function dataTags(speech: FlowWords, slice: RunSummary, isSmall: boolean): DataTag[] {
+export function dataTags(
+  speech: FlowWords,
+  slice: RunSummary,
+  signs: readonly SignModel[],
+  isSmall: boolean,
+): DataTag[] {
   const queues = isSmall && focusOf(speech.scenario).isFlow ? queueTags(speech, slice) : [];
   const [first, second, ...others] = linkTags(speech, slice);
   return [
+    ...signs.map(({ host, cutOff }) =>
+      cutOff ? tag(`cut ${host}`, host, 'bad', cutOff) : undefined,
+    ),
     first,
     second,
     ...queues,

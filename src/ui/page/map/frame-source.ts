@@ -20,15 +20,22 @@ export function createFrameSource(
 ): FrameSource {
   let epoch = 0;
   let last = 0;
+  let cuts = 0;
+  let repairedAt = -1;
   let known = app.store.getState().slice.operations;
   let operations = userOperationsById(known);
   return () => {
     const frame = app.frame();
     if (!frame) return null;
-    // Time went backwards (seek, undo or mode change), so the lost-message crosses are obsolete.
-    if (frame.time < last) epoch += 1;
-    last = frame.time;
     const { scenario, slice, speed, openingStep, playing } = app.store.getState();
+    const cutNow = Object.keys(slice.cuts).length;
+    // Lost-message crosses are obsolete when time goes back, and after a repair they would look like cuts.
+    if (frame.time < last || cutNow < cuts) {
+      epoch += 1;
+      repairedAt = frame.time < last ? -1 : frame.time;
+    }
+    [last, cuts] = [frame.time, cutNow];
+    const flights = frame.flights.filter(({ died, diedAt }) => !died || diedAt > repairedAt);
     if (slice.operations !== known) {
       known = slice.operations;
       operations = userOperationsById(known);
@@ -40,7 +47,15 @@ export function createFrameSource(
     const named =
       openingStep === null && (!playing || (factor < 1 && !slice.flows && !slice.contributions));
     return {
-      dots: dotsOf({ frame, scenario, operations, words, factor, named, said: customLabel }),
+      dots: dotsOf({
+        frame: { ...frame, flights },
+        scenario,
+        operations,
+        words,
+        factor,
+        named,
+        said: customLabel,
+      }),
       epoch,
     };
   };

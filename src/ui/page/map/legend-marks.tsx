@@ -30,7 +30,7 @@ import '../../panels/faults/map-marks.css';
 
 type Mark = keyof LegendMessages['marks'];
 
-const CABLES = ['cable', 'cut', 'slow', 'lossy', 'storm', 'one-way', 'block'] as const;
+const CABLES = ['cable', 'satellite', 'cut', 'slow', 'lossy', 'storm', 'one-way', 'block'] as const;
 const MESSAGES = ['request', 'copy', 'vote', 'answer', 'lost'] as const;
 type CableMark = (typeof CABLES | typeof MESSAGES)[number];
 
@@ -55,6 +55,9 @@ export const MARK_GROUPS: readonly (readonly [keyof LegendMessages['groups'], re
         'negative',
         'part',
         'lacks',
+        'sum',
+        'in-flight',
+        'cut-off',
         'calls',
         'breaker',
       ],
@@ -119,10 +122,10 @@ const lamp = (state: LampState): ReactNode => (
   </g>
 );
 
-const cable = (state: 'normal' | 'cut', strain = ''): ReactNode => (
+const cable = (state: 'normal' | 'cut', strain = '', more = {}): ReactNode => (
   <MapCables
     layout={SAMPLE_LAYOUT}
-    cables={[{ fibre: '', name: '', label: '', state, where: 500, strain }]}
+    cables={[{ fibre: '', name: '', label: '', state, where: 500, strain, ...more }]}
     marks={new Map()}
     deaths={NONE}
     onPick={() => undefined}
@@ -145,6 +148,14 @@ const tag = (text: string, tone: Tone): ReactNode => (
   />
 );
 
+const TAGS = {
+  part: ['+120', 'plain'],
+  lacks: ['240', 'wait'],
+  sum: ['2 + 3 = 5', 'plain'],
+  'in-flight': [rupees(300), 'wait'],
+  breaker: ['open', 'bad'],
+} as const;
+
 const sides = (ids: string): ReactNode => (
   <>
     <MapPatterns layout={SAMPLE_LAYOUT} ids={ids} />
@@ -162,12 +173,14 @@ function sample(mark: Mark, words: Messages, ids: string): ReactNode {
       return sign(words, mark === 'stale');
     case 'negative':
       return sign(words, false, -100);
+    case 'cut-off':
+      return <g data-cut-off="">{sign(words, false)}</g>;
     case 'part':
-      return tag('+120', 'plain');
     case 'lacks':
-      return tag('240', 'wait');
+    case 'sum':
+    case 'in-flight':
     case 'breaker':
-      return tag('open', 'bad');
+      return tag(TAGS[mark][0], TAGS[mark][1]);
     case 'calls':
     case 'requests':
     case 'checks':
@@ -249,6 +262,8 @@ function onCable(mark: CableMark): ReactNode {
           <MapNodes layout={SAMPLE_LAYOUT} dimmed={NONE} />
         </>
       );
+    case 'satellite':
+      return cable('normal', '', { medium: mark });
     case 'cut':
       return cable('cut');
     case 'slow':

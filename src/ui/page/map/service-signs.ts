@@ -1,6 +1,8 @@
 /** Signs by the kind of data: a flow's unfinished operations, another service's key, whose account it is. */
+import type { Scenario } from '../../../engine/index.ts';
 import { focusOf } from '../../../store/run/focus.ts';
 import type { RunSummary } from '../../../store/state/state.ts';
+import { connectedComponents } from '../../../render/groups.ts';
 import type { ChipModel, SignModel } from '../../../render/map-model.ts';
 import { count, rupees } from '../../../i18n/format.ts';
 import { placeName, shortPlaceName } from '../../../i18n/names.ts';
@@ -9,6 +11,16 @@ import type { FlowWords } from '../../text/flow-text.ts';
 
 /** A short sign keeps its size, whatever the count. */
 const ROOM = '0'.repeat(7);
+
+/** Whether no replica of the flow reaches this host. The sides of a partition would not show it: they count only those. */
+function isCutOff(scenario: Scenario, { cuts }: RunSummary, host: string): boolean {
+  const { isFlow, settings } = focusOf(scenario);
+  const siteOf = (id: string): string => scenario.hosts.find((one) => one.id === id)!.site;
+  const links = scenario.fibres.map(({ id, a, b }) => ({ fibre: id, a, b }));
+  const sites = [host, ...settings.hosts].map(siteOf);
+  const [reached] = connectedComponents(sites, links, new Set(Object.keys(cuts)));
+  return isFlow && reached!.length === 1;
+}
 
 /** `short`: there is no room for a second line. */
 export function serviceSign(
@@ -44,9 +56,10 @@ export function serviceSign(
     const note = isAccount
       ? says.map.account(ownerOf(speech, own.key))
       : placeName(words, own.service);
+    const cutOff = isCutOff(scenario, slice, sign.host) && says.map.cutOff;
     return described(
-      { ...base, isOtherService: true, ...(!short && { note }) },
-      `${value}, ${note}`,
+      { ...base, isOtherService: true, ...(!short && { note }), ...(cutOff && { cutOff }) },
+      [value, note, cutOff].filter(Boolean).join(', '),
     );
   }
   const note = says.map.unfinished;

@@ -1,5 +1,6 @@
 /** Draws background clients and queues. Unlike the rest of the map, updates with every run summary. */
 import { useMemo, useState } from 'react';
+import { createPortal } from 'react-dom';
 import type { OperationRecord, Scenario } from '../../../engine/index.ts';
 import { isAbout, focusOf, focusOptions } from '../../../store/run/focus.ts';
 import { isServed } from '../../../engine/internal.ts';
@@ -115,9 +116,14 @@ function usePlaces(
     plates.push(...layout.signs.map(({ rect }) => rect));
     const place = (host: string, size: ViewportSize, mustBeFree: boolean): Rect | undefined => {
       const sign = layout.signs.find((one) => one.host === host);
-      const spot =
-        sign && tagSpot(sign.rect, size, layout, plates, mustBeFree ? 1.9 * layout.unit : 0);
-      if (!spot || (mustBeFree && !spot.isFree)) return undefined;
+      // Rather than be left out, a tag covers nodes, and then pins.
+      const spot = [layout, { ...layout, nodes: {} }, { ...layout, nodes: {}, people: [] }]
+        .map(
+          (around) =>
+            sign && tagSpot(sign.rect, size, around, plates, mustBeFree ? 1.9 * layout.unit : 0),
+        )
+        .find((one) => !mustBeFree || one?.isFree);
+      if (!spot) return undefined;
       plates.push(spot.rect);
       return spot.rect;
     };
@@ -141,11 +147,11 @@ export function MapTraffic(props: TrafficProps) {
   const queues = useQueues(signs);
   // A small map with a flow has no room for rows of boxes: there a long queue is one of the tags.
   const queued = isSmall && isFlow ? [] : [...queues.keys()];
-  const texts = (speech ? dataTags(speech, slice, isSmall) : []).map((tag) => ({
+  const texts = (speech ? dataTags(speech, slice, signs, isSmall) : []).map((tag) => ({
     ...tag,
     host:
-      signs.find((sign) => (sign.copies ?? [sign]).some(({ host }) => host === tag.host))?.host ??
-      '',
+      signs.find((sign) => [sign, ...(sign.copies ?? [])].some(({ host }) => host === tag.host))
+        ?.host ?? '',
   }));
   const { byNode, queueRects, textRects, radius, spots } = usePlaces(props, queued, texts);
   const pending = new Set(slice.flows?.pending);
@@ -188,11 +194,15 @@ export function MapTraffic(props: TrafficProps) {
         const text = isFlow && speech ? speech.says.map.queue(length) : String(length);
         return rect && <QueueTag key={host} {...{ layout, rect, length, label, text }} />;
       })}
-      {texts.map(({ id, host, text, full, tone }, i) => {
-        const rect = textRects[i];
-        const label = `${placeName(words, host)}: ${full}`;
-        return rect && <TextTag key={id} {...{ layout, rect, text, tone, label }} />;
-      })}
+      {props.tagLayer &&
+        createPortal(
+          texts.map(({ id, host, text, full, tone }, i) => {
+            const rect = textRects[i];
+            const label = `${placeName(words, host)}: ${full}`;
+            return rect && <TextTag key={id} {...{ layout, rect, text, tone, label }} />;
+          }),
+          props.tagLayer,
+        )}
     </>
   );
 }

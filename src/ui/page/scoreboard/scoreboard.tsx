@@ -1,4 +1,5 @@
 /** A system's own numbers, each with a mark where it has a condition. A row opens its cases. */
+import { useState } from 'react';
 import { isMet, readingsOfConditions } from '../../../engine/internal.ts';
 import { loadControls } from '../../../i18n/catalogues.ts';
 import { useShell } from '../../base/context.ts';
@@ -14,17 +15,22 @@ export function Scoreboard({ of }: { readonly of?: string }) {
   const words = useLazy(loadControls);
   const says = words?.scoreboard;
   const { rows, readings, labelOf } = useScoreboard(words?.cases);
-  const values = useReadings(
+  const measured = useReadings(
     [
       ...rows.map(({ reading }) => reading),
       ...readingsOfConditions(rows.flatMap(({ must }) => (must ? [must] : []))),
     ],
     readings,
   );
+  // During a seek the last figures stay, dimmed.
+  const [last, setLast] = useState(measured);
+  if (measured && JSON.stringify(measured) !== JSON.stringify(last)) setLast(measured);
+  const values = measured ?? last;
   if (!says || rows.length === 0) return null;
   return (
     <ul
       className="scoreboard"
+      aria-busy={measured === null}
       aria-label={of === undefined ? says.label : `${says.label}: ${of}`}
       data-map-overlay={of === undefined ? '' : undefined}
     >

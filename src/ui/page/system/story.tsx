@@ -57,7 +57,6 @@ interface Props {
 
 function CurrentTry({ says, tries }: Props) {
   const shell = useShell();
-  const words = useMessages();
   const shown = useScreen(({ showing }) => tries.findIndex(({ id }) => id === showing?.id));
   const isPlaying = useScreen(({ showing }) => showing?.over === false);
   // The chosen try follows the one that is shown, wherever that was started.
@@ -89,7 +88,7 @@ function CurrentTry({ says, tries }: Props) {
           aria-label={says.nextTry}
           onClick={() => choose({ chosen: (chosen + 1) % tries.length, followed })}
         >
-          {words.buttons.next}
+          {says.another}
         </button>
       )}
     </div>

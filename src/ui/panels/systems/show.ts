@@ -89,6 +89,8 @@ export function show({ app, screen }: Led, one: Try): void {
       if (isHere && now.replaying === null) begin();
       return;
     }
+    // The caption tells what the try does.
+    if (now.notice !== before.notice && now.notice?.action === 'undo') actions.dismissNotice();
     if (now.run !== before.run) keepOne();
     if (now.playhead !== before.playhead) goOn();
     const due = captionStep(steps.slice(0, done), captioned, now);

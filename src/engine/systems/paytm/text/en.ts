@@ -29,7 +29,7 @@ export const text = {
   'try.neft.1': 'Both orders are accepted. Only Divya’s can reach the next batch.',
   'try.neft.2': 'Repaired: Kabir’s order waits for the batch at 20 s.',
   'try.crowd': 'A 30 s partition while 150 people pay',
-  'try.crowd.see': 'Fifty wallets, each shared by two cities.',
+  'try.crowd.see': 'Fifty wallets, each shared by two cities. The map shows one.',
   'try.crowd.1': 'Repaired: the replicas merge, and reconciliation lists the conflicts.',
   'end.family':
     'Told “Paid”: {family-ok} of {family-requests}. The wallet had ₹300 and now says {family-balance}.',
@@ -114,6 +114,7 @@ export const text = {
   'service.orders-hyderabad': 'Branch, Hyderabad',
   'service.terminals-chennai': 'Terminal, Chennai',
   'service.orders-chennai': 'Branch, Chennai',
+  'person.wallet-#': 'Wallet #',
   'person.kabir-card': 'Kabir',
   'person.kabir-neft': 'Kabir',
   'person.divya-card': 'Divya',

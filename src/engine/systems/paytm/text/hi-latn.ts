@@ -31,7 +31,7 @@ export const text = {
   'try.neft.1': 'Dono orders le liye gaye. Agle batch tak sirf Divya ka order pahunchega.',
   'try.neft.2': 'Repair hua: Kabir ka order 20 s wale batch ke intezaar mein hai.',
   'try.crowd': '150 customers, aur 30 s ka partition',
-  'try.crowd.see': 'Pachaas wallets, har ek do sheheron ka.',
+  'try.crowd.see': 'Pachaas wallets, har ek do sheheron ka. Map par unmein se ek hai.',
   'try.crowd.1': 'Repair hua: ab reconciliation mein conflicts saamne aate hain.',
   'end.family':
     '“Paid” dikha: {family-requests} mein se {family-ok} ko. Wallet mein ₹300 tha, ab {family-balance} hai.',
@@ -116,6 +116,7 @@ export const text = {
   'service.orders-hyderabad': 'Branch, Hyderabad',
   'service.terminals-chennai': 'Terminal, Chennai',
   'service.orders-chennai': 'Branch, Chennai',
+  'person.wallet-#': 'Wallet #',
   'person.kabir-card': 'Kabir',
   'person.kabir-neft': 'Kabir',
   'person.divya-card': 'Divya',

@@ -29,7 +29,7 @@ export const text = {
   'try.neft.1': 'दोनों ऑर्डर ले लिए गए। अगले बैच तक सिर्फ़ दिव्या का ऑर्डर पहुँचेगा।',
   'try.neft.2': 'केबल जुड़ीं: कबीर का ऑर्डर 20 s वाले बैच के इंतज़ार में है।',
   'try.crowd': '150 ग्राहक, और 30 सेकंड का partition',
-  'try.crowd.see': 'पचास वॉलेट, हर एक दो शहरों का।',
+  'try.crowd.see': 'पचास वॉलेट, हर एक दो शहरों का। नक़्शे पर उनमें से एक है।',
   'try.crowd.1': 'केबल जुड़ीं: अब reconciliation में conflict सामने आते हैं।',
   'end.family':
     'पेमेंट हुआ: {family-requests} में से {family-ok} का। वॉलेट में ₹300 थे, अब {family-balance} हैं।',
@@ -112,6 +112,7 @@ export const text = {
   'service.orders-hyderabad': 'ब्रांच, हैदराबाद',
   'service.terminals-chennai': 'टर्मिनल, चेन्नई',
   'service.orders-chennai': 'ब्रांच, चेन्नई',
+  'person.wallet-#': 'वॉलेट #',
   'person.kabir-card': 'कबीर',
   'person.kabir-neft': 'कबीर',
   'person.divya-card': 'दिव्या',
