@@ -9,6 +9,7 @@ import {
   modePreset,
   withoutBug,
 } from '../engine/index.ts';
+import { SERIAL_PROFILE } from '../engine/internal.ts';
 import { CLI_WORDS } from '../i18n/cli/index.ts';
 import type { CliWords } from '../i18n/cli/index.ts';
 import { choice, languageOf, optionError, integerOption } from './options.ts';
@@ -19,8 +20,8 @@ import { NPM_RUN, UsageError } from './usage.ts';
 import type { CommandResult, CommandPrefix } from './usage.ts';
 
 export const swarmUsage = (invocation: CommandPrefix): string =>
-  `${invocation('swarm')} [--runs N] [--from SEED] [--protocol raft|dynamo] [--bug NAME] [--sound] [--all] ` +
-  '[--table] [--list-bugs] [--list-promises] [--json] [--lang en|hi-Latn|hi] [--help]';
+  `${invocation('swarm')} [--runs N] [--from SEED] [--protocol raft|dynamo] [--serial] [--bug NAME] ` +
+  '[--sound] [--all] [--table] [--list-bugs] [--list-promises] [--json] [--lang en|hi-Latn|hi] [--help]';
 
 const RUNS = 1000;
 /** Default for `--table`: the seed budget for finding a bug, and the number of control runs. */
@@ -67,6 +68,8 @@ export async function swarm(
   if (bug && protocol && bug.protocol !== protocol) {
     throw new UsageError(words.swarm.otherProtocol({ bug: bug.name, protocol: bug.protocol }));
   }
+  const clash = (['protocol', 'bug', 'table'] as const).find((name) => values[name] !== undefined);
+  if (values.serial && clash) throw new UsageError(words.swarm.serialAlone({ option: `--${clash}` }));
   if (values.table) {
     const bugs = BUGS.filter(
       (each) => (!bug || each === bug) && (!protocol || each.protocol === protocol),
@@ -75,7 +78,8 @@ export async function swarm(
   }
   // Use the bug's fault profile, with the bug injected unless `--sound` is given.
   const injectBug = bug !== undefined && !values.sound;
-  const aimed = injectBug ? bug.profile : withoutBug(bug?.profile ?? DEFAULT_PROFILE);
+  const usual = values.serial ? SERIAL_PROFILE : DEFAULT_PROFILE;
+  const aimed = injectBug ? bug.profile : withoutBug(bug?.profile ?? usual);
   const modes = protocol ? modesOf(protocol) : aimed.modes;
   const only = injectBug ? bug.promise : undefined;
   const request = { profile: { ...aimed, modes }, from, runs, only, links: true };
@@ -95,6 +99,7 @@ function parsed(argv: readonly string[], words: CliWords) {
         runs: { type: 'string' },
         from: { type: 'string' },
         protocol: { type: 'string' },
+        serial: { type: 'boolean' },
         bug: { type: 'string' },
         sound: { type: 'boolean' },
         all: { type: 'boolean' },

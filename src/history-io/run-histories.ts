@@ -12,6 +12,7 @@ import type {
   ServiceSettings,
   Simulation,
 } from '../engine/index.ts';
+import { recordedEventsOf } from '../engine/internal.ts';
 import { writeHistories } from './write.ts';
 import type { TimedHistory, WrittenFormat } from './write.ts';
 
@@ -81,7 +82,7 @@ function historiesOf(
   };
   const rest = historyOf(part(false), service, (record) => uncheckedEvents(record, settings));
   return [
-    historyOf(part(true), service, fileEvents),
+    historyOf(part(true), service, recordedEventsOf),
     { ...rest, id: `${rest.id}/unchecked`, model: 'unchecked', init: null },
   ];
 }
@@ -123,25 +124,4 @@ function uncheckedEvents(record: OperationRecord, service: ServiceSettings): Eve
   const value = outcome === 'ok' && left ? readResultOf(service, key, left) : asked;
   const type = outcome === 'ok' ? 'ok' : outcome === 'unknown' ? 'info' : 'fail';
   return [invoke, { process, type, f, value, key }];
-}
-
-function fileEvents(record: OperationRecord): Events {
-  const { op, process, outcome, seen } = record;
-  const { key } = op;
-  const isAnswered = outcome === 'ok' || outcome === 'declined';
-  const isRead =
-    op.f === 'read' || (op.f !== 'cas' && outcome === 'declined' && seen !== undefined);
-  const isBlind = op.f === 'update' && outcome === 'ok' && seen === undefined;
-  const f = isRead ? 'read' : isBlind ? 'write' : op.f;
-  const made = op.f === 'cas' ? [op.expected, record.id] : record.id;
-  const asked = isRead ? null : made;
-  const invoke: RecordedEvent = { process, type: 'invoke', f, value: asked, key };
-  if (outcome === null) return [invoke, null];
-  if (isRead ? isAnswered && seen !== undefined : outcome === 'ok') {
-    const value = isRead ? seen!.id : f === 'update' ? [seen!.id, record.id] : made;
-    return [invoke, { process, type: 'ok', f, value, key }];
-  }
-  // A decline without a version (a mismatched cas) had no effect, so it is exported as a failure.
-  const type = outcome === 'unknown' ? 'info' : 'fail';
-  return [invoke, { process, type, f, value: asked, key }];
 }

@@ -25,8 +25,10 @@ const act = (client: string, at: number): Intervention => ({
 const CITIES = ['mumbai', 'delhi'];
 const MACHINES = CITIES.flatMap((city) => [1, 2, 3].map((rack) => `${city}-${rack}`));
 
+type PlainLevel = Exclude<ConsistencyLevelName, 'SERIAL' | 'LOCAL_SERIAL'>;
+
 /** Whether each level succeeds in Mumbai while Delhi is cut off, with three replicas per city. */
-const ANSWERS: Readonly<Record<ConsistencyLevelName, 0 | 1>> = {
+const ANSWERS: Readonly<Record<PlainLevel, 0 | 1>> = {
   ONE: 1,
   TWO: 1,
   THREE: 1,
@@ -36,8 +38,8 @@ const ANSWERS: Readonly<Record<ConsistencyLevelName, 0 | 1>> = {
   LOCAL_QUORUM: 1,
   EACH_QUORUM: 0,
 };
-const EACH_LEVEL = Object.keys(ANSWERS) as ConsistencyLevelName[];
-const idOf = (level: ConsistencyLevelName): string => level.toLowerCase().replace('_', '-');
+const EACH_LEVEL = Object.keys(ANSWERS) as PlainLevel[];
+const idOf = (level: PlainLevel): string => level.toLowerCase().replace('_', '-');
 
 /** One service per consistency level on the same six hosts. The only inter-city link is cut. */
 const twoCities: Scenario = {
@@ -86,7 +88,7 @@ const twoCities: Scenario = {
   ],
 };
 
-const answers = (level: ConsistencyLevelName): Published => ({
+const answers = (level: PlainLevel): Published => ({
   row: idOf(level),
   subject: { kind: 'answers', level },
   value: ANSWERS[level],

@@ -5,6 +5,7 @@ import { LIMITS } from '../validation/limits.ts';
 import { refused } from '../validation/problem.ts';
 import { checkChange, needsLog, holdsOnlyNumbers } from './key-operations.ts';
 import type { ScenarioIds } from './names.ts';
+import { serialLevelIn } from './serial.ts';
 import { parseSetPath, SHARES } from './set-path.ts';
 import type { SetWhat } from './set-path.ts';
 import type { Intervention, MessageName, Scenario } from './types.ts';
@@ -57,7 +58,7 @@ function checkIntervention(
       return checkIds(act.hosts, new Set(hosts), 'service-host', `${path}.hosts`);
     }
     case 'switch':
-      return checkSwitch(scenario, act.service, `${path}.service`);
+      return checkSwitch(scenario, act, path);
     case 'message':
       return checkMessage(act.message, `${path}.message`, names);
     case 'move':
@@ -159,8 +160,14 @@ function misfit(what: SetWhat, value: number): string | null {
 }
 
 /** Checks that the service exists and can switch mode. Data that records each change needs a log, so it cannot. */
-function checkSwitch({ services }: Scenario, id: string, path: string): ValidationFailure | null {
+function checkSwitch(
+  { services }: Scenario,
+  { service: id, mode }: Extract<Intervention, { kind: 'switch' }>,
+  path: string,
+): ValidationFailure | null {
   const service = services[id];
-  if (!service) return unknown('service', id, path);
-  return needsLog(service) ? fieldConflict(path, 'either', `services.${id}.keys`) : null;
+  if (!service) return unknown('service', id, `${path}.service`);
+  if (needsLog(service)) return fieldConflict(`${path}.service`, 'either', `services.${id}.keys`);
+  if (!serialLevelIn(service, mode)) return null;
+  return fieldConflict(`${path}.mode`, 'serial-switch', `services.${id}.write`);
 }

@@ -12,7 +12,7 @@ const nothingRuns = (): number => 0;
 
 /**
  * Builds a service's `ProtocolSetup`. `protocol` selects whose settings to use (default: the service's). `draw`
- * and `kindOf` are needed only to run it.
+ * is needed only to run it, and `kindOf` to run or validate it.
  */
 export function protocolSetup(
   service: ResolvedService,

@@ -145,7 +145,7 @@ function levelRequirementOf(
 ): LevelRequirement {
   const need = required.reduce((sum, share) => sum + share.need, 0);
   if (level === 'EACH_QUORUM') return { need, where: 'every-region' };
-  const own = level === 'LOCAL_ONE' || level === 'LOCAL_QUORUM';
+  const own = level === 'LOCAL_ONE' || level === 'LOCAL_QUORUM' || level === 'LOCAL_SERIAL';
   return { need, where: own ? 'own-region' : 'anywhere' };
 }
 

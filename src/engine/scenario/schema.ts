@@ -89,6 +89,8 @@ const level = v.picklist([
   'LOCAL_ONE',
   'LOCAL_QUORUM',
   'EACH_QUORUM',
+  'SERIAL',
+  'LOCAL_SERIAL',
 ]);
 export const CONSISTENCY_LEVEL_NAMES = level.options;
 

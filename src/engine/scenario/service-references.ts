@@ -9,6 +9,7 @@ import type { Kind } from '../datatypes/record.ts';
 import { PROTOCOLS } from '../protocol/index.ts';
 import type { ProtocolRecord } from '../protocol/record.ts';
 import { keyActForms } from './key-operations.ts';
+import { kindsAmong } from './kinds.ts';
 import { checkFlow } from './flow-references.ts';
 import { protocolSetup } from './protocol-setup.ts';
 import type { ScenarioIds } from './names.ts';
@@ -46,8 +47,9 @@ export function checkServices(scenario: Scenario, known: ScenarioIds): Validatio
       if (misfit) return misfit;
     }
     // Check every protocol's settings, since the mode can be switched.
+    const kindOf = kindsAmong(KINDS)(service.settings);
     for (const { name, check } of RECORDS) {
-      const problem = check(protocolSetup(service, scenario, { protocol: name }), path);
+      const problem = check(protocolSetup(service, scenario, { protocol: name, kindOf }), path);
       if (problem) return problem;
     }
   }

@@ -18,6 +18,7 @@ import type {
   Scenario,
   Site,
 } from '../scenario/types.ts';
+import { isSerial } from '../validation/level.ts';
 import { Dice } from './dice.ts';
 import {
   drawCrdtEdits,
@@ -27,6 +28,7 @@ import {
   drawModeSwitches,
   drawMessageFaults,
 } from './faults.ts';
+import { withContention } from './dynamo/serial.ts';
 import { withNemesis } from './nemesis.ts';
 import { withPayments } from './raft/paying.ts';
 import type { Profile } from './profile.ts';
@@ -303,7 +305,10 @@ export function drawRun(seed: number, profile: Profile): SwarmRun {
     SECOND / 2,
   );
   scenario.timeline.unshift(...touches);
-  const run = profile.merging ? merged(scenario, new Dice(seed, 7)) : scenario;
+  const ofWallets = isSerial(profile.service.write)
+    ? withContention(scenario, new Dice(seed, 11), REPAIRED_AT, RECOVERED_AT)
+    : scenario;
+  const run = profile.merging ? merged(scenario, new Dice(seed, 7)) : ofWallets;
   const drawn: SwarmRun = {
     scenario: profile.paying ? withPayments(run, REPAIRED_AT, new Dice(seed, 9)) : run,
     settings: [],

@@ -47,7 +47,14 @@ export type FieldConflictKind =
   | 'together'
   | 'either'
   /** Every host is configured as a coordinator only, so none stores a replica. */
-  | 'nobody-keeps';
+  | 'nobody-keeps'
+  /** SERIAL or LOCAL_SERIAL with another level, a sloppy quorum, a CRDT or a staleness bound. */
+  | 'serial-mixed'
+  | 'serial-sloppy'
+  | 'serial-merging'
+  | 'serial-age'
+  /** A mode switch would start Paxos on replicas that already differ. */
+  | 'serial-switch';
 
 export interface Problem {
   readonly kind: ProblemKind;

@@ -69,6 +69,7 @@ export const en = {
     'changes-replace-what-they-saw':
       'no read returns a version that an acknowledged write replaced',
     'refused-had-no-effect': 'a refused write never takes effect',
+    'serial-is-linearizable': 'at SERIAL, the offline checker finds every history linearizable',
     'changes-happen-once': 'a retried write is applied once',
     'own-writes-stay':
       'a client that sticks to one replica gets read-your-writes and monotonic reads',
@@ -228,6 +229,18 @@ export const en = {
     'tags-by-clock': {
       name: 'OR-Set tags not unique',
       text: 'An OR-Set tags each add with the current second; two adds in one second share a tag, and a replica that has seen the first treats the other as removed.',
+    },
+    'promise-not-synced': {
+      name: 'Promise not synced',
+      text: 'A Paxos acceptor sends its Promise without writing it to disk; after a restart it accepts a lower ballot, and two payments start from one balance.',
+    },
+    'ballot-used-twice': {
+      name: 'Ballot used twice',
+      text: 'A Paxos ballot leaves out its proposer’s ID; two proposers pick the same ballot, and both their payments are accepted.',
+    },
+    'accepted-value-ignored': {
+      name: 'Accepted value ignored',
+      text: 'A Paxos proposer does not finish the accepted proposal that a Promise reports; it may have been chosen, and its payment is overwritten.',
     },
     'replays-positions': {
       name: 'Text merged by index',

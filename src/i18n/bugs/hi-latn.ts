@@ -68,6 +68,7 @@ export const hiLatn: BugMessages = {
     'changes-replace-what-they-saw':
       'jis version ki jagah confirm hua write le chuka hai, woh phir kisi read mein nahi aata',
     'refused-had-no-effect': 'jis write ko mana kar diya gaya, uska asar kabhi nahi dikhta',
+    'serial-is-linearizable': 'SERIAL par offline checker har history ko linearizable paata hai',
     'changes-happen-once': 'retry kiya hua write ek hi baar apply hota hai',
     'own-writes-stay':
       'ek hi replica se jude client ko read-your-writes aur monotonic reads milte hain',
@@ -227,6 +228,18 @@ export const hiLatn: BugMessages = {
     'tags-by-clock': {
       name: 'OR-Set ke tags unique nahi',
       text: 'OR-Set har add par us second ka tag lagata hai; ek hi second ke do adds ka tag same hota hai, aur pehle ko dekh chuka replica doosre ko hataya hua maan leta hai.',
+    },
+    'promise-not-synced': {
+      name: 'Promise disk par nahi likha',
+      text: 'Paxos ka acceptor disk par likhe bina Promise bhej deta hai; restart ke baad woh chhota ballot accept kar leta hai, aur do payments ek hi balance se shuru hote hain.',
+    },
+    'ballot-used-twice': {
+      name: 'Ek ballot do baar',
+      text: 'Paxos ke ballot mein proposer ki ID nahi hoti; do proposers ek hi ballot chun lete hain, aur dono ke payments accept ho jaate hain.',
+    },
+    'accepted-value-ignored': {
+      name: 'Accepted value ki andekhi',
+      text: 'Promise jis accepted proposal ki khabar deta hai, Paxos ka proposer use poora nahi karta; ho sakta hai woh chuna ja chuka ho, aur uska payment overwrite ho jaata hai.',
     },
     'replays-positions': {
       name: 'Text ka merge index se',

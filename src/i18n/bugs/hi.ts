@@ -57,6 +57,7 @@ export const hi: BugMessages = {
     'changes-replace-what-they-saw':
       'जिस वर्ज़न की जगह कन्फ़र्म हुआ write ले चुका है, वह फिर किसी read में नहीं आता',
     'refused-had-no-effect': 'जिस write को मना कर दिया गया, उसका असर कभी नहीं दिखता',
+    'serial-is-linearizable': 'SERIAL पर offline checker हर history को linearizable पाता है',
     'changes-happen-once': 'retry किया हुआ write एक ही बार apply होता है',
     'own-writes-stay': 'एक ही replica से जुड़े क्लाइंट को read-your-writes और monotonic reads मिलते हैं',
     'no-older-than-told': 'जहाँ replica staleness बताते हैं, वहाँ कोई जवाब उससे ज़्यादा stale नहीं होता',
@@ -213,6 +214,18 @@ export const hi: BugMessages = {
     'tags-by-clock': {
       name: 'OR-Set के टैग unique नहीं',
       text: 'OR-Set हर add पर उस सेकंड का टैग लगाता है; एक ही सेकंड के दो add का टैग एक होता है, और पहले को देख चुका replica दूसरे को हटाया हुआ मान लेता है।',
+    },
+    'promise-not-synced': {
+      name: 'Promise डिस्क पर नहीं लिखा',
+      text: 'Paxos का acceptor डिस्क पर लिखे बिना Promise भेज देता है; रीस्टार्ट के बाद वह छोटा ballot accept कर लेता है, और दो पेमेंट एक ही बैलेंस से शुरू होते हैं।',
+    },
+    'ballot-used-twice': {
+      name: 'एक ballot दो बार',
+      text: 'Paxos के ballot में proposer की ID नहीं होती; दो proposer एक ही ballot चुन लेते हैं, और दोनों के पेमेंट accept हो जाते हैं।',
+    },
+    'accepted-value-ignored': {
+      name: 'Accepted वैल्यू की अनदेखी',
+      text: 'Promise जिस accepted proposal की ख़बर देता है, Paxos का proposer उसे पूरा नहीं करता; हो सकता है वह चुना जा चुका हो, और उसका पेमेंट overwrite हो जाता है।',
     },
     'replays-positions': {
       name: 'टेक्स्ट का merge index से',

@@ -85,6 +85,7 @@ export const en = {
       `${p.runs} runs in ${p.seconds} s: ${p.safety} violated safety, ${p.liveness} violated liveness (did not recover)`,
     first: (p: { seed: string; promise: string; text: string }) =>
       `Seed ${p.seed} breaks ${p.promise}: ${p.text}`,
+    serialAlone: (p: { option: string }) => `--serial draws its own runs: leave out ${p.option}.`,
     otherProtocol: (p: { bug: string; protocol: string }) =>
       `${p.bug} is a bug of ${p.protocol}: leave out --protocol.`,
     found: (p: { seed: number; n: number }) => `found at seed ${p.seed}, in ${p.n} runs`,

@@ -81,6 +81,7 @@ export const hiLatn: CliMessages = {
     result: (p) =>
       `${p.seconds} s mein ${p.runs} baar chalaya: ${p.safety} baar safety tooti, ${p.liveness} baar liveness tooti (system sambhal nahi paya)`,
     first: (p) => `Seed ${p.seed} mein ${p.promise} tootta hai: ${p.text}`,
+    serialAlone: (p) => `--serial apne runs khud banata hai: ${p.option} hata dijiye.`,
     otherProtocol: (p) => `${p.bug} ${p.protocol} ka bug hai: --protocol hata dijiye.`,
     found: (p) => `seed ${p.seed} par mila, ${p.n} baar chalane par`,
     never: (p) => `${p.n} baar chalaya, nahi mila`,

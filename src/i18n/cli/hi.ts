@@ -70,6 +70,7 @@ export const hi: CliMessages = {
     result: (p) =>
       `${p.seconds} s में ${p.runs} बार चलाया: ${p.safety} बार safety टूटी, ${p.liveness} बार liveness टूटी (सिस्टम संभल नहीं पाया)`,
     first: (p) => `seed ${p.seed} में ${p.promise} टूटता है: ${p.text}`,
+    serialAlone: (p) => `--serial अपने रन ख़ुद बनाता है: ${p.option} हटा दीजिए।`,
     otherProtocol: (p) => `${p.bug} ${p.protocol} का bug है: --protocol हटा दीजिए।`,
     found: (p) => `seed ${p.seed} पर मिला, ${p.n} बार चलाने पर`,
     never: (p) => `${p.n} बार चलाया, नहीं मिला`,

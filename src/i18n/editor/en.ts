@@ -248,6 +248,8 @@ export const en = {
     ALL: 'ALL: every replica',
     LOCAL_ONE: 'LOCAL_ONE: one in its region',
     LOCAL_QUORUM: 'LOCAL_QUORUM: in its region',
+    SERIAL: 'SERIAL: Paxos among all replicas',
+    LOCAL_SERIAL: 'LOCAL_SERIAL: Paxos in its region',
     EACH_QUORUM: 'EACH_QUORUM: in every region',
     exactly: (p: { n: number }) => `${count(p.n)} of them`,
   },

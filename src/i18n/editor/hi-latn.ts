@@ -245,6 +245,8 @@ export const hiLatn: EditorMessages = {
     ALL: 'ALL: har replica',
     LOCAL_ONE: 'LOCAL_ONE: apne region ka ek',
     LOCAL_QUORUM: 'LOCAL_QUORUM: apne region mein',
+    SERIAL: 'SERIAL: sab replicas mein Paxos',
+    LOCAL_SERIAL: 'LOCAL_SERIAL: apne region mein Paxos',
     EACH_QUORUM: 'EACH_QUORUM: har region mein',
     exactly: (p) => `inmein se ${count(p.n)}`,
   },

@@ -241,6 +241,8 @@ export const hi: EditorMessages = {
     ALL: 'ALL: हर replica',
     LOCAL_ONE: 'LOCAL_ONE: अपने रीजन का एक',
     LOCAL_QUORUM: 'LOCAL_QUORUM: अपने रीजन में',
+    SERIAL: 'SERIAL: सभी replica में Paxos',
+    LOCAL_SERIAL: 'LOCAL_SERIAL: अपने रीजन में Paxos',
     EACH_QUORUM: 'EACH_QUORUM: हर रीजन में',
     exactly: (p) => `इनमें से ${count(p.n)}`,
   },

@@ -116,6 +116,16 @@ export const en = {
       `${p.field} and ${p.with} go together: write both or none.`,
     either: (p: { field: string; with: string }) =>
       `${p.field} and ${p.with} exclude each other: write only one.`,
+    'serial-mixed': (p: { field: string; with: string }) =>
+      `${p.field} asks for Paxos, so ${p.with} must have the same level: both SERIAL, or both LOCAL_SERIAL. A plain read or write would bypass Paxos.`,
+    'serial-sloppy': (p: { field: string; with: string }) =>
+      `${p.field} asks for Paxos, so ${p.with} must be "strict" (in AP mode it is "sloppy" unless you set it): two sloppy quorums may not overlap.`,
+    'serial-merging': (p: { field: string; with: string }) =>
+      `${p.field} asks for Paxos, which puts writes in one order, but ${p.with} has a CRDT, which merges them. Give the CRDT a service of its own.`,
+    'serial-age': (p: { field: string; with: string }) =>
+      `${p.field} asks for Paxos, whose reads do not report staleness: leave out ${p.with}.`,
+    'serial-switch': (p: { field: string; with: string }) =>
+      `${p.field} switches to Paxos (${p.with}) in mid-run, when the replicas may already differ. SERIAL and LOCAL_SERIAL must be on from the start.`,
     'nobody-keeps': (p: { field: string; with: string }) =>
       `${p.field} is "outside", and clients ask each of ${p.with}: no host is left to be a replica.`,
   },

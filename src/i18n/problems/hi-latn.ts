@@ -102,6 +102,16 @@ export const hiLatn: ProblemMessages = {
     lengths: (p) => `${p.field} aur ${p.with} mein entries barabar honi chahiye.`,
     together: (p) => `${p.field} aur ${p.with} saath aate hain: dono likhiye, ya koi nahi.`,
     either: (p) => `${p.field} aur ${p.with} mein se ek hi likhiye.`,
+    'serial-mixed': (p) =>
+      `${p.field} Paxos maangta hai, isliye ${p.with} ka level bhi wahi hona chahiye: dono SERIAL, ya dono LOCAL_SERIAL. Saadharan read ya write Paxos se hokar nahi jaata.`,
+    'serial-sloppy': (p) =>
+      `${p.field} Paxos maangta hai, isliye ${p.with} "strict" hona chahiye (AP mode mein, agar aap na badlein, yeh "sloppy" hota hai): zaroori nahi ki do sloppy quorums overlap karein.`,
+    'serial-merging': (p) =>
+      `${p.field} Paxos maangta hai, jo writes ko ek order mein rakhta hai, par ${p.with} mein CRDT hai, jo unhe merge karta hai. CRDT ko alag service dijiye.`,
+    'serial-age': (p) =>
+      `${p.field} Paxos maangta hai, jiske reads staleness nahi batate: ${p.with} hata dijiye.`,
+    'serial-switch': (p) =>
+      `${p.field} run ke beech mein Paxos (${p.with}) par switch karta hai, jab replicas pehle se alag ho sakte hain. SERIAL aur LOCAL_SERIAL shuru se hi on hone chahiye.`,
     'nobody-keeps': (p) =>
       `${p.field} mein "outside" hai, aur clients ${p.with} mein har machine se poochte hain: replica banne ke liye koi machine nahi bachti.`,
   },

@@ -97,6 +97,16 @@ export const hi: ProblemMessages = {
     lengths: (p) => `${p.field} और ${p.with} में एंट्री बराबर होनी चाहिए।`,
     together: (p) => `${p.field} और ${p.with} साथ आते हैं: दोनों लिखिए, या कोई नहीं।`,
     either: (p) => `${p.field} और ${p.with} में से एक ही लिखिए।`,
+    'serial-mixed': (p) =>
+      `${p.field} Paxos माँगता है, इसलिए ${p.with} का level भी वही होना चाहिए: दोनों SERIAL, या दोनों LOCAL_SERIAL। साधारण read या write Paxos से होकर नहीं जाता।`,
+    'serial-sloppy': (p) =>
+      `${p.field} Paxos माँगता है, इसलिए ${p.with} "strict" होना चाहिए (AP mode में, अगर आप न बदलें, यह "sloppy" होता है): ज़रूरी नहीं कि दो sloppy quorum overlap करें।`,
+    'serial-merging': (p) =>
+      `${p.field} Paxos माँगता है, जो हर write को एक क्रम में रखता है, पर ${p.with} में CRDT है, जो उन्हें merge करता है। CRDT को अलग सर्विस दीजिए।`,
+    'serial-age': (p) =>
+      `${p.field} Paxos माँगता है, जिसके read staleness नहीं बताते: ${p.with} हटा दीजिए।`,
+    'serial-switch': (p) =>
+      `${p.field} रन के बीच में Paxos (${p.with}) पर स्विच करता है, जब replica पहले से अलग हो सकते हैं। SERIAL और LOCAL_SERIAL शुरू से ही चालू होने चाहिए।`,
     'nobody-keeps': (p) =>
       `${p.field} में "outside" है, और क्लाइंट ${p.with} में हर मशीन से पूछते हैं: replica बनने के लिए कोई मशीन नहीं बचती।`,
   },

@@ -57,6 +57,8 @@ function levelSize(level: ConsistencyLevelName | number, of: number): number {
     case 'QUORUM':
     case 'LOCAL_QUORUM':
     case 'EACH_QUORUM':
+    case 'SERIAL':
+    case 'LOCAL_SERIAL':
       return majority(of);
     case 'ONE':
     case 'LOCAL_ONE':
@@ -73,7 +75,7 @@ function levelSize(level: ConsistencyLevelName | number, of: number): number {
 }
 
 const isLocal = (level: ConsistencyLevelName | number): boolean =>
-  level === 'LOCAL_ONE' || level === 'LOCAL_QUORUM';
+  level === 'LOCAL_ONE' || level === 'LOCAL_QUORUM' || level === 'LOCAL_SERIAL';
 
 /** Returns the hosts that may store replicas: all, or with outside coordinators only those without clients. */
 function storingHosts({ services, clients }: Scenario): readonly string[] {

@@ -1,16 +1,21 @@
 /**
  * Handles a client request at its coordinator, which may be any replica (Dynamo §4.5). An update or
  * compare-and-set reads at the read level, then writes at the write level. A quorum is not a lock, so two
- * concurrent ones may both succeed.
+ * concurrent ones may both succeed. The levels SERIAL and LOCAL_SERIAL run Paxos instead.
  */
 import type { OperationId, Request } from '../../model.ts';
+import { isSerial } from '../../validation/level.ts';
 import { startRead } from './coordinate-read.ts';
 import { onWriteTimeout, startWrite } from './coordinate-write.ts';
 import { newVersion } from './new-version.ts';
+import { startOperation } from './paxos/proposer.ts';
 import type { Coordination, DynamoStep } from './types.ts';
 
 export function onInvoke(step: DynamoStep, request: Request): void {
   const { op } = request;
+  // If Paxos is still running for an earlier attempt, its reply will serve the retry too.
+  if (step.state.paxos.proposers.has(request.id)) return;
+  if (isSerial(step.config.write)) return startOperation(step, request);
   if (step.config.bug !== 'retry-without-dedupe' && isServed(step, request)) return;
   if (op.f === 'write')
     return startWrite(step, newVersion(step, request, { data: op.data }, null), []);

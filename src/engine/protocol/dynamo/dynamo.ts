@@ -1,7 +1,7 @@
 /**
  * Dynamo (DeCandia et al., SOSP 2007) with Cassandra's consistency levels, as a pure state machine: preference
  * lists, coordinators, strict and sloppy quorums, hinted handoff, read repair, Merkle anti-entropy and
- * last-write-wins. Not modelled: siblings, gossip, membership change.
+ * last-write-wins, and Paxos for conditional writes (see paxos/). Not modelled: siblings, gossip, membership change.
  */
 import { INITIAL } from '../../model.ts';
 import type { Key, Protocol, ReplicaId, Value } from '../../model.ts';
@@ -20,6 +20,7 @@ import {
 } from './hinted-handoff.ts';
 import { cloneHints, noHints } from './hints.ts';
 import { withForwardedReplies, onPassOn, forwardsToOwner } from './forwarding.ts';
+import { clonePaxos, emptyPaxos, isPaxosTimer, onPaxosMessage, onPaxosTimer } from './paxos/paxos.ts';
 import { ownRegionFirst, ringUnder } from './placement.ts';
 import { onReadRepair } from './read-repair.ts';
 import { RecentWrites } from './dedupe.ts';
@@ -61,6 +62,7 @@ export const dynamo: Protocol<DynamoTypes> = {
       remembered: new RecentWrites(),
       declined: new Map(),
       coordinations: new Map(),
+      paxos: emptyPaxos(),
       passedOnBy: new Map(),
       lastStamp: 0,
       heardAt: [],
@@ -113,6 +115,7 @@ export const dynamo: Protocol<DynamoTypes> = {
         else if (input.timer === 'hints') onHintsTimer(step);
         else if (input.timer === 'anti-entropy') onAntiEntropyTimer(step);
         else if (input.timer === 'tend') onRebalanceTimer(step);
+        else if (isPaxosTimer(input.timer)) onPaxosTimer(step, input.timer);
         else onOperationTimer(step, input.timer);
         return;
       case 'invoke':
@@ -139,6 +142,7 @@ export const dynamo: Protocol<DynamoTypes> = {
       remembered: state.remembered.clone(),
       declined: new Map(state.declined),
       coordinations: new Map(state.coordinations),
+      paxos: clonePaxos(state.paxos),
       passedOnBy: new Map(state.passedOnBy),
       heardAt: state.heardAt.slice(),
       suspected: new Set(state.suspected),
@@ -223,6 +227,6 @@ function onMessage(step: DynamoStep, from: ReplicaId, message: DynamoMessage): v
     case 'merkle-versions':
       return onMerkleVersions(step, from, message);
     default:
-      message satisfies never;
+      return onPaxosMessage(step, from, message);
   }
 }

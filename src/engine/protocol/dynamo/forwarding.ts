@@ -4,13 +4,19 @@
  */
 import { delegateOut } from '../delegate-out.ts';
 import type { Out, ReplicaId, Request } from '../../model.ts';
-import { placementOf } from './placement.ts';
+import { placementOf, regionOf } from './placement.ts';
 import type { DynamoState, DynamoTypes, DynamoStep } from './types.ts';
 
 /** Forwards the request if this replica may not coordinate it. Returns true if it did. */
 export function forwardsToOwner(step: DynamoStep, request: Request): boolean {
   if (!step.config.membersCoordinate) return false;
-  const { live } = placementOf(step, request.op.key);
+  const { live: everywhere } = placementOf(step, request.op.key);
+  // A coordinator in another region would run that region's Paxos.
+  const region = regionOf(step.config);
+  const live =
+    step.config.write === 'LOCAL_SERIAL'
+      ? everywhere.filter((member) => region(member) === region(step.state.self))
+      : everywhere;
   const [nearest] = live;
   // With no live member to forward to, this replica refuses the request itself.
   if (nearest === undefined || live.includes(step.state.self)) return false;

@@ -1,8 +1,11 @@
 /** The inspector's view of a Dynamo replica, as plain data of bounded size. */
 import { merkleTree, rootOf } from '../../causality/merkle.ts';
 import type { Stamp } from '../../causality/stamp.ts';
-import type { Key, Micros, ReplicaId, VersionId } from '../../model.ts';
+import type { Key, Micros, OperationId, ReplicaId, Value, VersionId } from '../../model.ts';
 import type { ReplicaInspection } from '../record.ts';
+import { compareBallots } from './paxos/ballot.ts';
+import type { Ballot } from './paxos/ballot.ts';
+import type { PaxosState, Round } from './paxos/types.ts';
 import { isOwner } from './store.ts';
 import type { DynamoState } from './types.ts';
 
@@ -16,6 +19,25 @@ export interface InspectedVersion {
   readonly stamp: Stamp;
 }
 
+/** An acceptor's state for one key. */
+export interface InspectedAcceptor {
+  readonly key: Key;
+  readonly promised: Ballot;
+  /** The highest accepted proposal. `version` is null if it is empty. */
+  readonly accepted: { readonly ballot: Ballot; readonly version: Value | null } | null;
+  readonly committed: boolean;
+}
+
+/** An operation for which this replica is running Paxos. */
+export interface InspectedProposer {
+  readonly operation: OperationId;
+  readonly ballot: Ballot;
+  readonly round: Round['name'];
+  /** The answers that the round has and needs. */
+  readonly have: number;
+  readonly need: number;
+}
+
 export interface DynamoInspection extends ReplicaInspection {
   readonly protocol: 'dynamo';
   readonly versions: readonly InspectedVersion[];
@@ -25,6 +47,10 @@ export interface DynamoInspection extends ReplicaInspection {
     readonly storedAt: Micros;
   })[];
   readonly hintCount: number;
+  /** The acceptors with the highest promises, and the oldest proposers. Empty unless Paxos has run here. */
+  readonly acceptors: readonly InspectedAcceptor[];
+  readonly acceptorCount: number;
+  readonly proposers: readonly InspectedProposer[];
   /** The replicas that this one suspects are down. */
   readonly suspected: readonly ReplicaId[];
   /** For each peer, the Merkle root over the keys that both replicas own. */
@@ -50,9 +76,16 @@ export function inspectDynamo(state: DynamoState): DynamoInspection {
       data: value.data,
       stamp,
     }));
+  const { acceptors, proposers } = inspectPaxos(state.paxos);
   return {
     protocol: 'dynamo',
-    operations: [...shown, ...hinted].map(({ id }) => id),
+    operations: [
+      ...[...shown, ...hinted].map(({ id }) => id),
+      ...proposers.map(({ operation }) => operation),
+    ],
+    acceptors,
+    acceptorCount: state.paxos.acceptors.size,
+    proposers,
     versions: shown,
     keys: versions.length,
     hints: hinted,
@@ -60,6 +93,28 @@ export function inspectDynamo(state: DynamoState): DynamoInspection {
     suspected: [...suspected].sort((a, b) => a - b),
     roots: peers.map((peer) => ({ peer, root: rootWith(state, versions, peer) })),
   };
+}
+
+function inspectPaxos(paxos: PaxosState): Pick<DynamoInspection, 'acceptors' | 'proposers'> {
+  const acceptors = [...paxos.acceptors]
+    .toSorted(([, a], [, b]) => compareBallots(b.promised, a.promised))
+    .slice(0, ROWS_SHOWN)
+    .map(([key, { promised, accepted, committed }]) => ({
+      key,
+      promised,
+      accepted: accepted && { ballot: accepted.ballot, version: accepted.version?.value ?? null },
+      committed,
+    }));
+  const proposers = [...paxos.proposers.values()]
+    .slice(0, ROWS_SHOWN)
+    .map(({ request, ballot, round, answered, quorum }) => ({
+      operation: request.id,
+      ballot,
+      round: round.name,
+      have: answered.length,
+      need: quorum[0]!.need,
+    }));
+  return { acceptors, proposers };
 }
 
 /** The Merkle root over the keys shared with `peer`, as anti-entropy computes it. */

@@ -40,12 +40,14 @@ export function requirement(
     case 'THREE':
       return anywhere(3);
     case 'QUORUM':
+    case 'SERIAL':
       return anywhere(majority(owners.length));
     case 'ALL':
       return anywhere(owners.length);
     case 'LOCAL_ONE':
       return [inRegion(local, () => 1)];
     case 'LOCAL_QUORUM':
+    case 'LOCAL_SERIAL':
       return [inRegion(local, majority)];
     case 'EACH_QUORUM':
       return [...new Set(owners.map(regionOf))].map((region) => inRegion(region, majority));

@@ -12,7 +12,7 @@ import type { DynamoStep, DynamoVersion } from './types.ts';
 
 /**
  * Creates a version. `base` is the version read by an update or compare-and-set; null for a blind write. `dated`
- * forces the timestamp, for an injected bug.
+ * forces the timestamp, for Paxos and for an injected bug.
  */
 export function newVersion(
   step: DynamoStep,

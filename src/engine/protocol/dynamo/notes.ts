@@ -1,7 +1,38 @@
 /** The recorded reasons for a Dynamo replica's steps: kinds and parameters, never display text. */
 import type { Key, OperationId, ReplicaId, VersionId } from '../../model.ts';
+import type { Ballot } from './paxos/ballot.ts';
+
+/** A proposer's attempt at a client operation. */
+interface Attempt {
+  readonly operation: OperationId;
+  readonly key: Key;
+  readonly ballot: Ballot;
+}
+
+export type PaxosNote =
+  /** `again` is true for every attempt but the first. */
+  | (Attempt & { readonly kind: 'paxos-prepared'; readonly again: boolean })
+  | (Attempt & { readonly kind: 'paxos-promised'; readonly by: readonly ReplicaId[] })
+  /** A promise reported an accepted proposal that is not known to be committed, so it is proposed again. */
+  | (Attempt & { readonly kind: 'paxos-finishing'; readonly version: VersionId })
+  /** An earlier attempt has already decided this operation. */
+  | (Attempt & { readonly kind: 'paxos-recognised' })
+  /** The read round returned the version `read`, from which the proposal was computed. */
+  | (Attempt & { readonly kind: 'paxos-proposed'; readonly read: VersionId; readonly empty: boolean })
+  | (Attempt & {
+      readonly kind: 'paxos-chosen';
+      readonly version: VersionId;
+      readonly by: readonly ReplicaId[];
+    })
+  /** Acceptors have promised the higher ballot `to`, so the proposer backs off. */
+  | (Attempt & {
+      readonly kind: 'paxos-lost';
+      readonly round: 'prepare' | 'propose';
+      readonly to: Ballot;
+    });
 
 export type DynamoNote =
+  | PaxosNote
   /** A coordinator starts an operation's read or write phase on the replicas `asked`. */
   | {
       readonly kind: 'coordinated';
@@ -89,4 +120,11 @@ export const DYNAMO_NOTES = [
   'anti-entropy-found-difference',
   'suspected',
   'alive-again',
+  'paxos-prepared',
+  'paxos-promised',
+  'paxos-finishing',
+  'paxos-recognised',
+  'paxos-proposed',
+  'paxos-chosen',
+  'paxos-lost',
 ] as const satisfies readonly DynamoNote['kind'][];

@@ -10,6 +10,7 @@ import type { Micros } from '../../model.ts';
 import type { ProtocolSetup } from '../record.ts';
 import { DYNAMO_BUGS } from './types.ts';
 import type { DynamoBug, Percentile } from './types.ts';
+import { checkPaxos } from './paxos/check.ts';
 import { outsideOf } from './resolve-config.ts';
 
 /** A scenario's Dynamo settings. Defaults are in config.ts; times are in microseconds. */
@@ -142,7 +143,7 @@ export function checkDynamo(setup: ProtocolSetup, path: string): ValidationFailu
       return tooMany(`${path}.${field}`, level, copies);
     }
   }
-  return null;
+  return checkPaxos(setup, path);
 }
 
 export function hostsPerRegion(regions: readonly string[]): ReadonlyMap<string, number> {

@@ -158,6 +158,12 @@ export function replay(state: DynamoState, record: DynamoRecord): void {
     case 'hints-removed':
       dropHints(state.hints, record.owner, record.ids);
       return;
+    case 'paxos-acceptor':
+      state.paxos.acceptors.set(record.key, record.acceptor);
+      return;
+    case 'paxos-ballot':
+      state.paxos.highest.set(record.key, record.ballot);
+      return;
     default:
       record satisfies never;
   }

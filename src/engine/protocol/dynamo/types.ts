@@ -18,6 +18,7 @@ import type {
 } from '../../model.ts';
 import type { ConsistencyLevel, Requirement } from './levels.ts';
 import type { DynamoNote } from './notes.ts';
+import type { PaxosMessage, PaxosRecord, PaxosState, PaxosTimer } from './paxos/types.ts';
 import type { RecentWrites } from './dedupe.ts';
 import type { Ring } from './ring.ts';
 
@@ -114,6 +115,9 @@ export const DYNAMO_BUGS = [
   'adds-when-merging',
   'tags-by-clock',
   'replays-positions',
+  'promise-not-synced',
+  'ballot-used-twice',
+  'accepted-value-ignored',
 ] as const;
 export type DynamoBug = (typeof DYNAMO_BUGS)[number];
 
@@ -162,6 +166,7 @@ export interface Heartbeat {
 
 export type DynamoMessage =
   | Heartbeat
+  | PaxosMessage
   /** A client request forwarded by a non-owner. `pass-back` carries its reply. */
   | { readonly kind: 'pass-on'; readonly request: Request }
   | { readonly kind: 'pass-back'; readonly id: OperationId; readonly reply: Reply }
@@ -195,6 +200,7 @@ export type DynamoMessage =
     };
 
 export type DynamoRecord =
+  | PaxosRecord
   | { readonly kind: 'applied'; readonly version: DynamoVersion }
   | { readonly kind: 'hint-stored'; readonly hint: Hint }
   | {
@@ -204,6 +210,7 @@ export type DynamoRecord =
     };
 
 export type DynamoTimer =
+  | PaxosTimer
   | 'heartbeat'
   | 'hints'
   | 'anti-entropy'
@@ -334,6 +341,8 @@ export interface DynamoState {
   /** Each client's latest update declined here, so that a retry gets the same reply. */
   readonly declined: Map<ClientId, Declined>;
   readonly coordinations: Map<OperationId, Coordination>;
+  /** Used only at the levels SERIAL and LOCAL_SERIAL. */
+  readonly paxos: PaxosState;
   /** For each forwarded request coordinated here, the replica that forwarded it. */
   readonly passedOnBy: Map<OperationId, ReplicaId>;
   /** The latest timestamp issued by this replica. */

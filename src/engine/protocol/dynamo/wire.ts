@@ -1,5 +1,7 @@
 /** Metadata of Dynamo's messages: size, class, and the operation and versions that each concerns. */
 import type { MessageClass, Micros, OperationId, VersionId } from '../../model.ts';
+import { isPaxosMessage } from './paxos/types.ts';
+import { PAXOS_CLASSES, isStoredByReceiver, paxosVersionsIn, paxosWords } from './paxos/wire.ts';
 import type { DynamoMessage, DynamoVersion } from './types.ts';
 
 const HEADER_BYTES = 24;
@@ -9,11 +11,15 @@ const NO_VERSIONS: readonly DynamoVersion[] = [];
 const NO_IDS: readonly VersionId[] = [];
 
 export function bytes(message: DynamoMessage): number {
-  const words = message.kind === 'merkle' ? message.nodes.length : 0;
   return versionsIn(message).reduce(
     (sum, { key, vector }) => sum + VERSION_BYTES + key.length + vector.length * WORD_BYTES,
-    HEADER_BYTES + words * WORD_BYTES,
+    HEADER_BYTES + extraWords(message) * WORD_BYTES,
   );
+}
+
+function extraWords(message: DynamoMessage): number {
+  if (message.kind === 'merkle') return message.nodes.length;
+  return isPaxosMessage(message) ? paxosWords(message) : 0;
 }
 
 export function messageClass(message: DynamoMessage): MessageClass {
@@ -37,7 +43,7 @@ export function messageClass(message: DynamoMessage): MessageClass {
     case 'merkle-versions':
       return 'repair';
     default:
-      return message satisfies never;
+      return PAXOS_CLASSES[message.kind];
   }
 }
 
@@ -62,6 +68,7 @@ export function carries(message: DynamoMessage): readonly VersionId[] {
   if (message.kind === 'copy') return [message.version.value.id];
   if (message.kind === 'read-reply') return NO_IDS;
   const versions = versionsIn(message);
+  if (isPaxosMessage(message) && !isStoredByReceiver(message)) return NO_IDS;
   return versions.length === 0 ? NO_IDS : versions.map(({ value }) => value.id);
 }
 
@@ -86,7 +93,7 @@ export function serves(message: DynamoMessage): OperationId {
     case 'merkle-versions':
       return 0;
     default:
-      return message satisfies never;
+      return message.operation;
   }
 }
 
@@ -120,6 +127,6 @@ function versionsIn(message: DynamoMessage): readonly DynamoVersion[] {
     case 'merkle':
       return NO_VERSIONS;
     default:
-      return message satisfies never;
+      return paxosVersionsIn(message);
   }
 }

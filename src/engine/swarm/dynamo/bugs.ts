@@ -4,6 +4,7 @@ import type { DynamoBug } from '../../protocol/dynamo/types.ts';
 import { CALM, SLOW_DISK } from '../bug.ts';
 import type { BugProfileOverrides, Bug } from '../bug.ts';
 import { DEFAULT_PROFILE } from '../profile.ts';
+import type { Profile } from '../profile.ts';
 
 const dynamo = (name: DynamoBug, promise: string, aim: BugProfileOverrides = {}): Bug => ({
   name,
@@ -41,6 +42,19 @@ const MERGING = {
   weather: { cut: 30 },
 } as const satisfies BugProfileOverrides;
 const ofKind = (kind: KindName, bug: Bug): Bug => ({ ...bug, kind });
+
+const SERIAL = {
+  service: { read: 'SERIAL', write: 'SERIAL', quorum: 'strict' },
+} as const satisfies BugProfileOverrides;
+
+/** Runs in which every operation goes through Paxos, under all kinds of fault. */
+export const SERIAL_PROFILE: Profile = {
+  ...DEFAULT_PROFILE,
+  ...SERIAL,
+  modes: ['tunable'],
+  switches: 0,
+  weather: { crash: 10, cut: 10, skew: 4 },
+};
 
 export const DYNAMO_BUG_CASES: readonly Bug[] = [
   dynamo('hints-count-towards-quorum', 'quorum-reads-are-fresh', {
@@ -125,4 +139,18 @@ export const DYNAMO_BUG_CASES: readonly Bug[] = [
   ofKind('counter', dynamo('adds-when-merging', 'same-knowledge-same-answer', MERGING)),
   ofKind('set', dynamo('tags-by-clock', 'nothing-lost', MERGING)),
   ofKind('text', dynamo('replays-positions', 'same-knowledge-same-answer', MERGING)),
+  dynamo('promise-not-synced', 'serial-is-linearizable', {
+    ...SERIAL,
+    // An acceptor must restart between one proposer's Prepare and its rival's Propose.
+    weather: { ...CALM, crash: 80, delay: 20 },
+    places: 3,
+    pace: SECOND / 10,
+    gap: SECOND / 2,
+  }),
+  dynamo('ballot-used-twice', 'serial-is-linearizable', {
+    ...SERIAL,
+    // Proposers whose clocks are behind count up from the same ballot.
+    weather: { ...CALM, skew: 10 },
+  }),
+  dynamo('accepted-value-ignored', 'serial-is-linearizable', SERIAL),
 ];

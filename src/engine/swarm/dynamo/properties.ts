@@ -1,7 +1,11 @@
 /** Properties that the swarm checks for Dynamo. */
 import { FIRST_STAMP, compareStamps } from '../../causality/stamp.ts';
 import type { Stamp } from '../../causality/stamp.ts';
+import { judgeLinearizable } from '../../checker/search/judge.ts';
 import { asOf } from '../../history/as-of.ts';
+import { recordedEventsOf } from '../../history/recorded-events.ts';
+import type { RecordedEvent } from '../../history/recorded.ts';
+import { INITIAL } from '../../model.ts';
 import type { Key, VersionId } from '../../model.ts';
 import { requirement } from '../../protocol/dynamo/levels.ts';
 import type { Requirement } from '../../protocol/dynamo/levels.ts';
@@ -177,7 +181,33 @@ const repairs = (conditions: SwarmConditions): boolean => {
   return antiEntropyInterval > 0 || (hintedHandoff !== false && !forgets);
 };
 
+/** True if all requests go through one Paxos per key. LOCAL_SERIAL runs one in each region that clients ask. */
+function hasOnePaxos({ service, scenario }: SwarmConditions): boolean {
+  if (service.write !== 'LOCAL_SERIAL') return service.write === 'SERIAL';
+  const { regions, asked } = protocolSetup(service, scenario);
+  return new Set(asked().map((replica) => regions()[replica])).size <= 1;
+}
+
+/** The offline checker's verdict on the history so far. A search that gives up does not pass. */
+function isLinearizable({ simulation }: SwarmObservation): boolean {
+  const events: RecordedEvent[] = [];
+  for (const record of simulation.history) {
+    const [invocation, completion] = recordedEventsOf(record);
+    events[record.invokedIndex] = invocation;
+    if (completion) events[record.finishedIndex] = completion;
+  }
+  const history = { id: 'swarm', model: 'update-register', init: INITIAL, events } as const;
+  return judgeLinearizable(history, { explained: false }).verdict === 'ok';
+}
+
 export const DYNAMO_PROPERTIES: readonly SwarmProperty[] = [
+  {
+    name: 'serial-is-linearizable',
+    protocol: 'dynamo',
+    kind: 'safety',
+    given: hasOnePaxos,
+    kept: isLinearizable,
+  },
   {
     name: 'quorum-reads-are-fresh',
     protocol: 'dynamo',
@@ -236,9 +266,9 @@ export const DYNAMO_PROPERTIES: readonly SwarmProperty[] = [
     name: 'changes-happen-once',
     protocol: 'dynamo',
     kind: 'safety',
-    // Deduplication state is lost in a crash and is not shared between coordinators.
+    // Without Paxos, deduplication state is lost in a crash and is not shared between coordinators.
     given: (conditions) =>
-      !conditions.faults.has('crash') && dynamoSettings(conditions).coordinator !== 'member',
+      hasOnePaxos(conditions) || (!conditions.faults.has('crash') && dynamoSettings(conditions).coordinator !== 'member'),
     kept: tookEffectOnce,
   },
   {

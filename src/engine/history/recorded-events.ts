@@ -1,0 +1,25 @@
+/** Converts a run's operations to the `update-register` model, which files and the offline checker use. */
+import type { OperationRecord } from './history.ts';
+import type { RecordedEvent } from './recorded.ts';
+
+/** An operation's invocation, and its completion unless it is still open. */
+export function recordedEventsOf(record: OperationRecord): readonly [RecordedEvent, RecordedEvent | null] {
+  const { op, process, outcome, seen } = record;
+  const { key } = op;
+  const isAnswered = outcome === 'ok' || outcome === 'declined';
+  const isRead =
+    op.f === 'read' || (op.f !== 'cas' && outcome === 'declined' && seen !== undefined);
+  const isBlind = op.f === 'update' && outcome === 'ok' && seen === undefined;
+  const f = isRead ? 'read' : isBlind ? 'write' : op.f;
+  const made = op.f === 'cas' ? [op.expected, record.id] : record.id;
+  const asked = isRead ? null : made;
+  const invoke: RecordedEvent = { process, type: 'invoke', f, value: asked, key };
+  if (outcome === null) return [invoke, null];
+  if (isRead ? isAnswered && seen !== undefined : outcome === 'ok') {
+    const value = isRead ? seen!.id : f === 'update' ? [seen!.id, record.id] : made;
+    return [invoke, { process, type: 'ok', f, value, key }];
+  }
+  // A decline without a version (a mismatched cas) had no effect, so it is exported as a failure.
+  const type = outcome === 'unknown' ? 'info' : 'fail';
+  return [invoke, { process, type, f, value: asked, key }];
+}

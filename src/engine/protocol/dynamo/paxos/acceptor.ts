@@ -1,0 +1,90 @@
+/**
+ * The acceptor and the learner ("Paxos Made Simple", §2.2 and §2.3). Each handler returns its answer, which the
+ * caller sends after the records written here, so no answer leaves before the disk has synced them.
+ */
+import type { Key } from '../../../model.ts';
+import { apply, stored } from '../store.ts';
+import type { DynamoState, DynamoStep } from '../types.ts';
+import { NO_BALLOT, higherOf, isHigher } from './ballot.ts';
+import type { Acceptor, MessageOf, PaxosMessage, WritingProposal } from './types.ts';
+
+const UNUSED: Acceptor = { promised: NO_BALLOT, accepted: null, committed: false };
+
+export const acceptorOf = ({ paxos }: DynamoState, key: Key): Acceptor =>
+  paxos.acceptors.get(key) ?? UNUSED;
+
+function save({ state, out }: DynamoStep, key: Key, acceptor: Acceptor): void {
+  state.paxos.acceptors.set(key, acceptor);
+  out.persist({ kind: 'paxos-acceptor', key, acceptor });
+}
+
+/** Phase 1b: promises to accept nothing below the ballot, and reports the highest proposal accepted so far. */
+function onPrepare(
+  step: DynamoStep,
+  { operation, key, ballot }: MessageOf<'paxos-prepare'>,
+): PaxosMessage {
+  const { promised, accepted, committed } = acceptorOf(step.state, key);
+  if (isHigher(promised, ballot)) return { kind: 'paxos-reject', operation, key, ballot, promised };
+  const acceptor = { promised: ballot, accepted, committed };
+  if (step.config.bug === 'promise-not-synced') step.state.paxos.acceptors.set(key, acceptor);
+  else save(step, key, acceptor);
+  return { kind: 'paxos-promise', operation, key, ballot, accepted, committed };
+}
+
+function onRead(
+  step: DynamoStep,
+  { operation, key, ballot, missed }: MessageOf<'paxos-read'>,
+): PaxosMessage {
+  if (missed) learn(step, key, missed);
+  const version = stored(step.state, step.config, key);
+  return { kind: 'paxos-read-reply', operation, key, ballot, version };
+}
+
+/** Phase 2b: accepts the proposal, unless a higher ballot has been promised. */
+function onPropose(
+  step: DynamoStep,
+  { operation, key, ballot, proposal }: MessageOf<'paxos-propose'>,
+): PaxosMessage {
+  const { promised, accepted, committed } = acceptorOf(step.state, key);
+  if (isHigher(promised, ballot)) return { kind: 'paxos-reject', operation, key, ballot, promised };
+  // A Propose may arrive after its own Commit.
+  const isKnown = committed && !isHigher(ballot, accepted!.ballot);
+  save(step, key, { promised: ballot, accepted: proposal, committed: isKnown });
+  return { kind: 'paxos-accepted', operation, key, ballot };
+}
+
+function onCommit(
+  step: DynamoStep,
+  { operation, key, ballot, proposal, acceptor }: MessageOf<'paxos-commit'>,
+): PaxosMessage {
+  if (acceptor) learn(step, key, proposal);
+  else apply(step, proposal.version);
+  return { kind: 'paxos-commit-ack', operation, key, ballot, version: proposal.version.value.id };
+}
+
+/** Stores a chosen version. Saving the acceptor also syncs the version, even under a periodic commit log. */
+function learn(step: DynamoStep, key: Key, chosen: WritingProposal): void {
+  apply(step, chosen.version);
+  const before = acceptorOf(step.state, key);
+  const isOld = before.accepted !== null && isHigher(before.accepted.ballot, chosen.ballot);
+  const promised = higherOf(before.promised, chosen.ballot);
+  save(step, key, isOld ? before : { promised, accepted: chosen, committed: true });
+}
+
+export type AcceptorRequest = MessageOf<
+  'paxos-prepare' | 'paxos-read' | 'paxos-propose' | 'paxos-commit'
+>;
+
+/** Handles a proposer's request and returns the answer. */
+export function answerTo(step: DynamoStep, request: AcceptorRequest): PaxosMessage {
+  switch (request.kind) {
+    case 'paxos-prepare':
+      return onPrepare(step, request);
+    case 'paxos-read':
+      return onRead(step, request);
+    case 'paxos-propose':
+      return onPropose(step, request);
+    case 'paxos-commit':
+      return onCommit(step, request);
+  }
+}

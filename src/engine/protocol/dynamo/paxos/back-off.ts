@@ -1,0 +1,29 @@
+/** How long a proposer waits after losing. The wait is random, or two proposers could pre-empt each other forever. */
+import type { Micros } from '../../../model.ts';
+import { NOT_HEARD } from '../round-trips.ts';
+import type { DynamoStep } from '../types.ts';
+import type { Proposer } from './types.ts';
+
+const SHORTEST_ROUND: Micros = 2000;
+/** The winner needs at most this many rounds to finish. */
+const ROUNDS = 4;
+
+/** The time that one round takes: the measured round trip to the farthest acceptor of the nearest majority. */
+function roundTime({ state }: DynamoStep, { acceptors, quorum }: Proposer): Micros {
+  const measured = acceptors
+    .map((acceptor) => (acceptor === state.self ? 0 : state.ways[acceptor]!.roundTrip))
+    .filter((roundTrip) => roundTrip !== NOT_HEARD.roundTrip)
+    .toSorted((a, b) => a - b);
+  return Math.max(SHORTEST_ROUND, Math.round(measured.slice(0, quorum[0]!.need).at(-1) ?? 0));
+}
+
+/**
+ * The range of the wait: one to four rounds after the first loss. The upper end doubles with each further loss, up
+ * to a quarter of the time-out.
+ */
+export function backOffRange(step: DynamoStep, proposer: Proposer): readonly [Micros, Micros] {
+  const round = roundTime(step, proposer);
+  const longest = Math.max(ROUNDS * round, Math.floor(step.config.writeTimeout / 4));
+  const doubling = 1 << Math.min(proposer.losses, 16);
+  return [round, Math.min(ROUNDS * round * doubling, longest)];
+}

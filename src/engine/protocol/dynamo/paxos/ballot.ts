@@ -1,0 +1,27 @@
+/** Ballots, the proposal numbers of Paxos: totally ordered, and never used twice. */
+import type { Micros, ReplicaId } from '../../../model.ts';
+
+/** A number, and the proposer's id to break ties. */
+export type Ballot = readonly [number: number, proposer: ReplicaId];
+
+/** Lower than any ballot that a proposer uses. */
+export const NO_BALLOT: Ballot = [0, -1];
+
+/** Negative if `a` is lower than `b`, 0 if they are equal, positive if `a` is higher. */
+export const compareBallots = (a: Ballot, b: Ballot): number => a[0] - b[0] || a[1] - b[1];
+
+export const isHigher = (a: Ballot, b: Ballot): boolean => compareBallots(a, b) > 0;
+export const higherOf = (a: Ballot, b: Ballot): Ballot => (isHigher(b, a) ? b : a);
+
+const MILLISECOND: Micros = 1000;
+
+/**
+ * A ballot above `known`. As in Cassandra its number comes from the clock (here in milliseconds), so that a first
+ * attempt usually outranks all earlier ones. Safety does not depend on the clock.
+ */
+export function ballotAbove(known: Ballot, now: Micros, proposer: ReplicaId): Ballot {
+  return [Math.max(Math.floor(now / MILLISECOND), known[0] + 1), proposer];
+}
+
+/** The clock reading that a ballot's number stands for. */
+export const timeOf = ([number]: Ballot): Micros => number * MILLISECOND;

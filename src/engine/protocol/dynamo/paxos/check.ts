@@ -1,0 +1,21 @@
+/** Refuses the settings under which Paxos could not keep its guarantee. */
+import { fieldConflict } from '../../../validation/checks.ts';
+import type { ValidationFailure } from '../../../validation/checks.ts';
+import { isSerial } from '../../../validation/level.ts';
+import type { ProtocolSetup } from '../../record.ts';
+import type { DynamoScenarioSettings } from '../settings-schema.ts';
+
+export function checkPaxos(setup: ProtocolSetup, path: string): ValidationFailure | null {
+  const { read, write, quorum, initial, kindOf } = setup;
+  if (!isSerial(read) && !isSerial(write)) return null;
+  const [level, other] = isSerial(write) ? ['write', 'read'] : ['read', 'write'];
+  const field = `${path}.${level}`;
+  if (read !== write) return fieldConflict(field, 'serial-mixed', `${path}.${other}`);
+  if (quorum === 'sloppy') return fieldConflict(field, 'serial-sloppy', `${path}.quorum`);
+  if (Object.keys(initial).some((key) => kindOf(key).join))
+    return fieldConflict(field, 'serial-merging', `${path}.keys`);
+  const { age, darkAfter } = setup.settings as DynamoScenarioSettings;
+  if (age === true) return fieldConflict(field, 'serial-age', `${path}.dynamo.age`);
+  if (darkAfter === undefined) return null;
+  return fieldConflict(field, 'serial-age', `${path}.dynamo.darkAfter`);
+}

@@ -1,0 +1,68 @@
+/** Turns a client's request and the version that the read round returned into the contents of a proposal. */
+import { clientOf } from '../../../model.ts';
+import type { OperationId, Request } from '../../../model.ts';
+import { changedVersion, newVersion } from '../new-version.ts';
+import type { DynamoStep, DynamoVersion } from '../types.ts';
+import { timeOf } from './ballot.ts';
+import type { Ballot } from './ballot.ts';
+import type { Proposal, Result } from './types.ts';
+
+/** The reply that operation `id` already has in `results`, or null. */
+export function recordedReply(results: readonly Result[], id: OperationId): Result['reply'] | null {
+  return results.find((result) => result.id === id)?.reply ?? null;
+}
+
+/** True if the client has sent a later write. Its result has replaced this one's, which may have taken effect. */
+export const isAbandoned = (results: readonly Result[], id: OperationId): boolean =>
+  results.some((result) => clientOf(result.id) === clientOf(id) && result.id > id);
+
+/** The proposal for a request: its new version, or an empty one for a read, a declined write or a retry. */
+export function proposalFor(
+  step: DynamoStep,
+  request: Request,
+  ballot: Ballot,
+  current: DynamoVersion,
+  results: readonly Result[],
+): Proposal {
+  const { id, op } = request;
+  if (op.f === 'read' || recordedReply(results, id)) return { ballot, version: null, results };
+  const { version, reply } = evaluateWrite(step, request, ballot, current);
+  const others = results.filter((result) => clientOf(result.id) !== clientOf(id));
+  return { ballot, version, results: [...others, { id, reply }] };
+}
+
+interface Evaluated {
+  readonly version: DynamoVersion | null;
+  readonly reply: Result['reply'];
+}
+
+function evaluateWrite(
+  step: DynamoStep,
+  request: Request,
+  ballot: Ballot,
+  current: DynamoVersion,
+): Evaluated {
+  const { op } = request;
+  const seen = current.value;
+  // Replicas store versions by last write wins, so timestamps must follow the order that Paxos chose.
+  const time = Math.max(timeOf(ballot), current.stamp[0] + 1);
+  if (op.f === 'update') {
+    const made = changedVersion(step, request, op, current, time);
+    if (made === null)
+      return { version: null, reply: { outcome: 'declined', why: 'insufficient', seen } };
+    return 'why' in made ? { version: null, reply: { outcome: 'failed', ...made } } : written(made);
+  }
+  if (op.f === 'cas' && op.expected !== seen.id)
+    return { version: null, reply: { outcome: 'failed', why: 'mismatch', seen } };
+  const version = newVersion(step, request, { data: 'data' in op ? op.data : null }, current, time);
+  // A blind write says nothing about the version that it replaces.
+  return written(op.f === 'write' ? { ...version, seen: null } : version);
+}
+
+function written(version: DynamoVersion): Evaluated {
+  const { id: _, data, ...content } = version.value;
+  const { seen } = version;
+  // A delete has no data to return.
+  if (data === null) return { version, reply: { outcome: 'ok' } };
+  return { version, reply: { outcome: 'ok', data, ...content, ...(seen && { seen }) } };
+}

@@ -1,0 +1,54 @@
+/**
+ * Paxos for each key (Lamport, "Paxos Made Simple", 2001), as Cassandra uses it for the levels SERIAL and
+ * LOCAL_SERIAL. A key's replicas are its acceptors, and the coordinator of a request is its proposer. This file
+ * holds the state and routes the inputs.
+ */
+import type { ReplicaId } from '../../../model.ts';
+import type { DynamoStep } from '../types.ts';
+import { answerTo } from './acceptor.ts';
+import { markDelivered, onDeliveryTimeout } from './delivery.ts';
+import { giveUp, onAnswer, onBackOffEnd } from './proposer.ts';
+import type { PaxosMessage, PaxosState, PaxosTimer } from './types.ts';
+
+export const emptyPaxos = (): PaxosState => ({
+  acceptors: new Map(),
+  highest: new Map(),
+  proposers: new Map(),
+  deliveries: new Map(),
+});
+
+export const clonePaxos = (paxos: PaxosState): PaxosState => ({
+  acceptors: new Map(paxos.acceptors),
+  highest: new Map(paxos.highest),
+  proposers: new Map(paxos.proposers),
+  deliveries: new Map(paxos.deliveries),
+});
+
+export function onPaxosMessage(step: DynamoStep, from: ReplicaId, message: PaxosMessage): void {
+  switch (message.kind) {
+    case 'paxos-prepare':
+    case 'paxos-read':
+    case 'paxos-propose':
+    case 'paxos-commit':
+      return step.out.send(from, answerTo(step, message));
+    case 'paxos-commit-ack':
+      markDelivered(step, from, message.version);
+      return onAnswer(step, from, message);
+    case 'paxos-promise':
+    case 'paxos-reject':
+    case 'paxos-read-reply':
+    case 'paxos-accepted':
+      return onAnswer(step, from, message);
+    default:
+      message satisfies never;
+  }
+}
+
+export const isPaxosTimer = (timer: string): timer is PaxosTimer => timer.startsWith('paxos/');
+
+export function onPaxosTimer(step: DynamoStep, timer: PaxosTimer): void {
+  const [, purpose, id] = timer.split('/');
+  if (purpose === 'back-off') onBackOffEnd(step, Number(id));
+  else if (purpose === 'deadline') giveUp(step, Number(id));
+  else onDeliveryTimeout(step, Number(id));
+}

@@ -1,0 +1,272 @@
+/**
+ * The proposer ("Paxos Made Simple", §2.2), in the four rounds of Cassandra's lightweight transactions: prepare,
+ * read, propose, commit. Each round goes to all live acceptors and waits for a majority of all acceptors.
+ */
+import { appended } from '../../../model.ts';
+import type { OperationId, ReplicaId, Request } from '../../../model.ts';
+import { isAlive } from '../failure-detector.ts';
+import { shortage } from '../levels.ts';
+import { placementOf, regionOf } from '../placement.ts';
+import { walkOf } from '../ring.ts';
+import { newestOf } from '../store.ts';
+import type { DynamoStep } from '../types.ts';
+import { acceptorOf, answerTo } from './acceptor.ts';
+import type { AcceptorRequest } from './acceptor.ts';
+import { backOffRange } from './back-off.ts';
+import { NO_BALLOT, ballotAbove, compareBallots, higherOf, isHigher } from './ballot.ts';
+import { trackDelivery } from './delivery.ts';
+import { isAbandoned, proposalFor, recordedReply } from './evaluate.ts';
+import type {
+  MessageOf,
+  PaxosMessage,
+  Proposal,
+  Proposer,
+  Result,
+  Round,
+  WritingProposal,
+} from './types.ts';
+
+const writes = (proposal: Proposal): proposal is WritingProposal => proposal.version !== null;
+
+const isQuorum = (step: DynamoStep, { quorum }: Proposer, replicas: readonly ReplicaId[]) =>
+  shortage(quorum, replicas, regionOf(step.config)) === null;
+
+const liveOf = ({ state }: DynamoStep, replicas: readonly ReplicaId[]): readonly ReplicaId[] =>
+  replicas.filter((replica) => isAlive(state, replica));
+
+const headerOf = ({ request, ballot }: Proposer) => ({
+  operation: request.id,
+  key: request.op.key,
+  ballot,
+});
+
+/** Starts a client's operation, or refuses it before anything is sent. */
+export function startOperation(step: DynamoStep, request: Request): void {
+  const { state, config, out } = step;
+  const { id, op } = request;
+  const { key } = op;
+  const regionOfReplica = regionOf(config);
+  const quorum = placementOf(step, key).required.write;
+  const { region } = quorum[0]!;
+  const acceptors = walkOf(state.ring, key).owners.filter(
+    (owner) => region === null || regionOfReplica(owner) === region,
+  );
+  const short = shortage(quorum, liveOf(step, acceptors), regionOfReplica);
+  if (short !== null) {
+    const phase = op.f === 'read' ? 'read' : 'write';
+    out.note({ kind: 'unavailable', operation: id, key, phase, ...short });
+    return out.respond(id, { outcome: 'failed', why: 'no-quorum', answeredBy: [], gathered: short });
+  }
+  out.setTimer(`paxos/deadline/${id}`, config.writeTimeout, config.writeTimeout);
+  const round = { name: 'back-off' } as const;
+  prepare(step, { request, acceptors, quorum, ballot: NO_BALLOT, losses: 0, round, answered: [] });
+}
+
+/** Begins a round. This replica, if it is an acceptor, answers last, so that all disks sync in parallel. */
+function ask(step: DynamoStep, proposer: Proposer, round: Round, request: AcceptorRequest): void {
+  const { state, out } = step;
+  state.paxos.proposers.set(request.operation, { ...proposer, round, answered: [] });
+  const asked = liveOf(step, proposer.acceptors);
+  for (const acceptor of asked) if (acceptor !== state.self) out.send(acceptor, request);
+  if (asked.includes(state.self)) onAnswer(step, state.self, answerTo(step, request));
+}
+
+/** Phase 1a: picks a new ballot and asks the acceptors to promise it. */
+function prepare(step: DynamoStep, before: Proposer): void {
+  const { state, config, now, out } = step;
+  const { key } = before.request.op;
+  const known = higherOf(state.paxos.highest.get(key) ?? NO_BALLOT, acceptorOf(state, key).promised);
+  // Injected bug: without the proposer's id, two proposers can pick the same ballot.
+  const ballot = ballotAbove(known, now, config.bug === 'ballot-used-twice' ? -1 : state.self);
+  // Synced before it is used, so that it is not used again after a crash, whatever the clock then shows.
+  state.paxos.highest.set(key, ballot);
+  out.persist({ kind: 'paxos-ballot', key, ballot });
+  const proposer = { ...before, ballot };
+  const header = headerOf(proposer);
+  out.note({ kind: 'paxos-prepared', ...header, again: before.ballot !== NO_BALLOT });
+  ask(step, proposer, { name: 'prepare', promises: [] }, { kind: 'paxos-prepare', ...header });
+}
+
+/** A majority has promised. The highest proposal that any of them accepted may have been chosen, so it goes first. */
+function onPromised(
+  step: DynamoStep,
+  proposer: Proposer,
+  promises: readonly MessageOf<'paxos-promise'>[],
+): void {
+  const header = headerOf(proposer);
+  step.out.note({ kind: 'paxos-promised', ...header, by: proposer.answered });
+  const heeded =
+    step.config.bug === 'accepted-value-ignored'
+      ? promises.filter(({ accepted, committed }) => committed || !accepted?.version)
+      : promises;
+  const [latest] = heeded
+    .flatMap(({ accepted }) => accepted ?? [])
+    .toSorted((a, b) => compareBallots(b.ballot, a.ballot));
+  if (latest && isAbandoned(latest.results, header.operation)) return giveUp(step, header.operation);
+  // An empty proposal changes nothing, so there is nothing to finish.
+  if (latest === undefined || !writes(latest)) return read(step, proposer, latest, null);
+  const commits = promises.filter(
+    ({ accepted, committed }) => committed && !isHigher(latest.ballot, accepted!.ballot),
+  );
+  if (commits.length === 0) {
+    step.out.note({ kind: 'paxos-finishing', ...header, version: latest.version.value.id });
+    return propose(step, proposer, { ...latest, ballot: proposer.ballot }, null);
+  }
+  if (recordedReply(latest.results, header.operation)) {
+    step.out.note({ kind: 'paxos-recognised', ...header });
+    return commit(step, proposer, latest);
+  }
+  // The next proposal will replace this one at the acceptors, so a majority must store its version first.
+  read(step, proposer, latest, commits.length < promises.length ? latest : null);
+}
+
+function read(
+  step: DynamoStep,
+  proposer: Proposer,
+  latest: Proposal | undefined,
+  missed: WritingProposal | null,
+): void {
+  const round = { name: 'read', results: latest?.results ?? [], versions: [] } as const;
+  ask(step, proposer, round, { kind: 'paxos-read', ...headerOf(proposer), missed });
+}
+
+/**
+ * A majority has returned its version. An operation that writes nothing still proposes, an empty proposal
+ * (CASSANDRA-12126): otherwise a write that only a minority accepted could take effect after this reply denied it.
+ */
+function onRead(
+  step: DynamoStep,
+  proposer: Proposer,
+  { results, versions }: Extract<Round, { name: 'read' }>,
+): void {
+  const { request, ballot } = proposer;
+  const header = headerOf(proposer);
+  const current = newestOf(versions, step.config);
+  const isRead = request.op.f === 'read';
+  const proposal = proposalFor(step, request, ballot, current, results);
+  if (recordedReply(results, request.id))
+    step.out.note({ kind: 'paxos-recognised', ...header });
+  const empty = !writes(proposal);
+  step.out.note({ kind: 'paxos-proposed', ...header, read: current.value.id, empty });
+  propose(step, proposer, proposal, isRead ? { outcome: 'ok', seen: current.value } : null);
+}
+
+/** Phase 2a: asks the acceptors to accept the one proposal that this ballot will ever have. */
+function propose(
+  step: DynamoStep,
+  proposer: Proposer,
+  proposal: Proposal,
+  reply: Result['reply'] | null,
+): void {
+  const possible = liveOf(step, proposer.acceptors);
+  const round = { name: 'propose', proposal, reply, possible } as const;
+  ask(step, proposer, round, { kind: 'paxos-propose', ...headerOf(proposer), proposal });
+}
+
+/** A majority has accepted, so the proposal is chosen. An empty one has nothing to commit. */
+function onChosen(
+  step: DynamoStep,
+  proposer: Proposer,
+  { proposal, reply }: Extract<Round, { name: 'propose' }>,
+): void {
+  if (!writes(proposal))
+    return respond(step, proposer, reply ?? recordedReply(proposal.results, proposer.request.id)!);
+  const version = proposal.version.value.id;
+  step.out.note({ kind: 'paxos-chosen', ...headerOf(proposer), version, by: proposer.answered });
+  commit(step, proposer, proposal);
+}
+
+/** Tells all of the key's replicas to store the chosen version. Only the acceptors' acknowledgements count. */
+function commit(step: DynamoStep, proposer: Proposer, proposal: WritingProposal): void {
+  const request = { kind: 'paxos-commit', ...headerOf(proposer), proposal } as const;
+  const { owners } = walkOf(step.state.ring, request.key);
+  for (const owner of liveOf(step, owners)) {
+    if (!proposer.acceptors.includes(owner)) step.out.send(owner, { ...request, acceptor: false });
+  }
+  ask(step, proposer, { name: 'commit', proposal }, { ...request, acceptor: true });
+  trackDelivery(step, proposal.version, owners);
+}
+
+/** A majority has stored the version. If it was another operation's, this one starts over with a new ballot. */
+function onCommitted(step: DynamoStep, proposer: Proposer, { results }: Proposal): void {
+  const reply = recordedReply(results, proposer.request.id);
+  if (reply) respond(step, proposer, reply);
+  else prepare(step, proposer);
+}
+
+function respond(step: DynamoStep, proposer: Proposer, reply: Result['reply']): void {
+  const { state, out } = step;
+  const { operation, key } = headerOf(proposer);
+  state.paxos.proposers.delete(operation);
+  out.cancelTimer(`paxos/deadline/${operation}`);
+  out.note({ kind: 'acknowledged', operation, key, by: proposer.answered });
+  out.respond(operation, { ...reply, answeredBy: proposer.answered });
+}
+
+/** One rejection ends a prepare round. A proposal is given up only when no majority can accept it any more. */
+function onReject(
+  step: DynamoStep,
+  proposer: Proposer,
+  from: ReplicaId,
+  { key, operation, promised }: MessageOf<'paxos-reject'>,
+): void {
+  const { state, out } = step;
+  const { highest, proposers } = state.paxos;
+  const { round, losses } = proposer;
+  highest.set(key, higherOf(highest.get(key)!, promised));
+  if (round.name === 'propose') {
+    const possible = round.possible.filter((acceptor) => acceptor !== from);
+    proposers.set(operation, { ...proposer, round: { ...round, possible } });
+    if (isQuorum(step, proposer, possible)) return;
+  } else if (round.name !== 'prepare') return;
+  out.note({ kind: 'paxos-lost', ...headerOf(proposer), round: round.name, to: promised });
+  const waiting = { name: 'back-off' } as const;
+  proposers.set(operation, { ...proposer, losses: losses + 1, round: waiting, answered: [] });
+  out.setTimer(`paxos/back-off/${operation}`, ...backOffRange(step, proposer));
+}
+
+/** The round with this answer added; null if the answer belongs to another round. */
+function withAnswer(round: Round, answer: PaxosMessage): Round | null {
+  if (round.name === 'prepare' && answer.kind === 'paxos-promise')
+    return { ...round, promises: appended(round.promises, answer) };
+  if (round.name === 'read' && answer.kind === 'paxos-read-reply')
+    return { ...round, versions: appended(round.versions, answer.version) };
+  if (round.name === 'propose' && answer.kind === 'paxos-accepted') return round;
+  return round.name === 'commit' && answer.kind === 'paxos-commit-ack' ? round : null;
+}
+
+/** Counts an acceptor's answer once, if it is for the current ballot and round, and moves on at a majority. */
+export function onAnswer(step: DynamoStep, from: ReplicaId, answer: PaxosMessage): void {
+  const { proposers } = step.state.paxos;
+  const before = proposers.get(answer.operation);
+  if (before === undefined || compareBallots(before.ballot, answer.ballot) !== 0) return;
+  if (!before.acceptors.includes(from) || before.answered.includes(from)) return;
+  if (answer.kind === 'paxos-reject') return onReject(step, before, from, answer);
+  const round = withAnswer(before.round, answer);
+  if (round === null) return;
+  const proposer = { ...before, round, answered: appended(before.answered, from) };
+  proposers.set(answer.operation, proposer);
+  if (!isQuorum(step, proposer, proposer.answered)) return;
+  if (round.name === 'prepare') onPromised(step, proposer, round.promises);
+  else if (round.name === 'read') onRead(step, proposer, round);
+  else if (round.name === 'propose') onChosen(step, proposer, round);
+  else if (round.name === 'commit') onCommitted(step, proposer, round.proposal);
+}
+
+export function onBackOffEnd(step: DynamoStep, operation: OperationId): void {
+  const proposer = step.state.paxos.proposers.get(operation);
+  if (proposer?.round.name === 'back-off') prepare(step, proposer);
+}
+
+/** The outcome is unknown: an acceptor may hold the proposal, and a later proposer may finish it. */
+export function giveUp({ state, out }: DynamoStep, operation: OperationId): void {
+  const proposer = state.paxos.proposers.get(operation);
+  if (proposer === undefined) return;
+  const { request, answered } = proposer;
+  const { f, key } = request.op;
+  state.paxos.proposers.delete(operation);
+  out.cancelTimer(`paxos/back-off/${operation}`);
+  out.cancelTimer(`paxos/deadline/${operation}`);
+  out.note({ kind: 'timed-out', operation, key, phase: f === 'read' ? 'read' : 'write', answered });
+  out.respond(operation, { outcome: 'unknown', why: 'timed-out', answeredBy: answered });
+}

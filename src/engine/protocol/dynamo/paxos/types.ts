@@ -1,0 +1,123 @@
+/** The types of Paxos: proposals, messages, journal records and state. */
+import type { Key, OperationId, ReplicaId, Reply, Request, VersionId } from '../../../model.ts';
+import type { Requirement } from '../levels.ts';
+import type { DynamoVersion } from '../types.ts';
+import type { Ballot } from './ballot.ts';
+
+/** The result of a client's write, kept so that a retry gets the same reply and has no second effect. */
+export interface Result {
+  readonly id: OperationId;
+  readonly reply: Omit<Reply, 'answeredBy'>;
+}
+
+export interface Proposal {
+  readonly ballot: Ballot;
+  /** The key's next version. Null in an empty proposal, which leaves the key as it is. */
+  readonly version: DynamoVersion | null;
+  /** The latest result of each client that has tried to write this key, including this proposal's. */
+  readonly results: readonly Result[];
+}
+
+/** A proposal that changes the key. */
+export interface WritingProposal extends Proposal {
+  readonly version: DynamoVersion;
+}
+
+/** What an acceptor must remember about one key across crashes. Immutable. */
+export interface Acceptor {
+  /** It accepts no proposal below this ballot. */
+  readonly promised: Ballot;
+  /** The highest proposal that it has accepted. `committed` is true once it knows that this was chosen. */
+  readonly accepted: Proposal | null;
+  readonly committed: boolean;
+}
+
+/** Every message names the client operation that it serves, and the attempt by its ballot. */
+interface Header {
+  readonly operation: OperationId;
+  readonly key: Key;
+  readonly ballot: Ballot;
+}
+
+export type PaxosMessage = Header &
+  (
+    | { readonly kind: 'paxos-prepare' }
+    | {
+        readonly kind: 'paxos-promise';
+        readonly accepted: Proposal | null;
+        readonly committed: boolean;
+      }
+    /** Refuses a Prepare or a Propose, because the higher ballot `promised` has been promised. */
+    | { readonly kind: 'paxos-reject'; readonly promised: Ballot }
+    /** `missed` is the latest commit, if some acceptors may lack it. The receiver applies it first. */
+    | { readonly kind: 'paxos-read'; readonly missed: WritingProposal | null }
+    | { readonly kind: 'paxos-read-reply'; readonly version: DynamoVersion }
+    | { readonly kind: 'paxos-propose'; readonly proposal: Proposal }
+    | { readonly kind: 'paxos-accepted' }
+    /** `acceptor` is false for a replica in another region under LOCAL_SERIAL, which only stores the version. */
+    | {
+        readonly kind: 'paxos-commit';
+        readonly proposal: WritingProposal;
+        readonly acceptor: boolean;
+      }
+    | { readonly kind: 'paxos-commit-ack'; readonly version: VersionId }
+  );
+
+export type MessageOf<Kind extends PaxosMessage['kind']> = Extract<PaxosMessage, { kind: Kind }>;
+
+/** Only Paxos messages have a ballot. */
+export const isPaxosMessage = (message: object): message is PaxosMessage => 'ballot' in message;
+
+export type PaxosRecord =
+  | { readonly kind: 'paxos-acceptor'; readonly key: Key; readonly acceptor: Acceptor }
+  | { readonly kind: 'paxos-ballot'; readonly key: Key; readonly ballot: Ballot };
+
+export type PaxosTimer =
+  `paxos/${'deadline' | 'back-off'}/${OperationId}` | `paxos/commit/${VersionId}`;
+
+/** The round that a proposer is in, with what it has learned in that round. */
+export type Round =
+  | { readonly name: 'prepare'; readonly promises: readonly MessageOf<'paxos-promise'>[] }
+  | {
+      readonly name: 'read';
+      readonly results: readonly Result[];
+      readonly versions: readonly DynamoVersion[];
+    }
+  | {
+      readonly name: 'propose';
+      readonly proposal: Proposal;
+      /** The reply to a read once this proposal is chosen. The reply to a write is in the proposal. */
+      readonly reply: Result['reply'] | null;
+      /** The acceptors that were asked and have not rejected it. */
+      readonly possible: readonly ReplicaId[];
+    }
+  | { readonly name: 'commit'; readonly proposal: WritingProposal }
+  | { readonly name: 'back-off' };
+
+/** A client operation that this replica coordinates. Immutable, so clones share it. */
+export interface Proposer {
+  readonly request: Request;
+  /** The key's acceptors, and the majority of them that each round needs. */
+  readonly acceptors: readonly ReplicaId[];
+  readonly quorum: Requirement;
+  readonly ballot: Ballot;
+  /** The number of times that it has lost to a higher ballot. */
+  readonly losses: number;
+  readonly round: Round;
+  /** The acceptors that have answered yes in this round. */
+  readonly answered: readonly ReplicaId[];
+}
+
+/** A committed version, and the replicas that have yet to acknowledge it. */
+export interface Delivery {
+  readonly version: DynamoVersion;
+  readonly waiting: readonly ReplicaId[];
+}
+
+export interface PaxosState {
+  readonly acceptors: Map<Key, Acceptor>;
+  /** By key: the highest ballot that this replica has used (durable) or been rejected for. */
+  readonly highest: Map<Key, Ballot>;
+  readonly proposers: Map<OperationId, Proposer>;
+  readonly deliveries: Map<VersionId, Delivery>;
+}

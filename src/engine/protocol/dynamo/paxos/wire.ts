@@ -1,0 +1,36 @@
+/** Metadata of Paxos messages: class, size, and the versions that each holds. */
+import type { MessageClass } from '../../../model.ts';
+import type { DynamoVersion } from '../types.ts';
+import type { PaxosMessage, Proposal } from './types.ts';
+
+export const PAXOS_CLASSES: Readonly<Record<PaxosMessage['kind'], MessageClass>> = {
+  'paxos-prepare': 'request',
+  'paxos-promise': 'answer',
+  'paxos-reject': 'answer',
+  'paxos-read': 'request',
+  'paxos-read-reply': 'answer',
+  'paxos-propose': 'copy',
+  'paxos-accepted': 'answer',
+  'paxos-commit': 'copy',
+  'paxos-commit-ack': 'answer',
+};
+
+function proposalIn(message: PaxosMessage): Proposal | null {
+  if (message.kind === 'paxos-promise') return message.accepted;
+  if (message.kind === 'paxos-read') return message.missed;
+  return 'proposal' in message ? message.proposal : null;
+}
+
+export function paxosVersionsIn(message: PaxosMessage): readonly DynamoVersion[] {
+  const version =
+    message.kind === 'paxos-read-reply' ? message.version : proposalIn(message)?.version;
+  return version ? [version] : [];
+}
+
+/** True if the receiver stores the message's version. Accepting a proposal does not store it. */
+export const isStoredByReceiver = ({ kind }: PaxosMessage): boolean =>
+  kind === 'paxos-commit' || kind === 'paxos-read';
+
+/** The words that a message needs besides its version: two for the ballot, and three for each result. */
+export const paxosWords = (message: PaxosMessage): number =>
+  2 + 3 * (proposalIn(message)?.results.length ?? 0);

@@ -1,0 +1,64 @@
+/** Turns a random run into one that stresses Paxos. */
+import type { Micros } from '../../model.ts';
+import type { ClientSettings, Scenario } from '../../scenario/types.ts';
+import type { Dice } from '../dice.ts';
+
+const MS = 1000;
+/** Long enough to lose to every other client in turn, on the slowest network that is drawn. */
+const PATIENCE: Micros = 4500 * MS;
+/** Low enough for payments to be declined. */
+const LOW_BALANCE = 60;
+
+/** Moves the last site to a region without clients, where LOCAL_SERIAL is still linearizable. */
+function withRemoteRegion(scenario: Scenario): Scenario {
+  const remote = scenario.sites.at(-1)!.id;
+  const main = { ...scenario.services['main']!, read: 'LOCAL_SERIAL', write: 'LOCAL_SERIAL' } as const;
+  return {
+    ...scenario,
+    sites: scenario.sites.map((site) => (site.id === remote ? { ...site, region: 'remote' } : site)),
+    services: { main },
+    clients: scenario.clients.filter(({ site }) => site !== remote),
+  };
+}
+
+/**
+ * Until the repair, clients compete for few keys and may time out, as Paxos allows. After recovery each has a twin
+ * with more patience, which must always be answered.
+ */
+export function withContention(
+  scenario: Scenario,
+  dice: Dice,
+  repairedAt: Micros,
+  recoveredAt: Micros,
+): Scenario {
+  const main = scenario.services['main']!;
+  const keys = Object.keys(main.initial).slice(0, dice.between(1, 3));
+  const isPoor = dice.chance(30);
+  const clients = scenario.clients.flatMap((client, index): ClientSettings[] => {
+    // One client deposits, so that a declined payment could succeed if it were tried again.
+    const deposits = isPoor && index === 0 && client.workload!.blind !== true;
+    const workload = { ...client.workload!, keys, ...(deposits && { change: 'add' as const }) };
+    const calm = { gapMin: PATIENCE + MS, gapMax: PATIENCE + 500 * MS };
+    const span = { start: recoveredAt, end: scenario.duration - PATIENCE };
+    return [
+      { ...client, workload: { ...workload, end: repairedAt } },
+      {
+        ...client,
+        id: `${client.id}-after`,
+        deadline: PATIENCE,
+        workload: { ...workload, ...calm, ...span },
+      },
+    ];
+  });
+  const initial = isPoor ? Object.fromEntries(keys.map((key) => [key, LOW_BALANCE])) : main.initial;
+  const dynamo = {
+    writeTimeout: PATIENCE,
+    // A slow failure detector, so that proposers often talk to acceptors that are gone.
+    heartbeat: 400 * MS,
+    suspectAfter: 1000 * MS,
+    ...(dice.chance(30) && { commitLog: 'periodic' as const }),
+    ...main.dynamo,
+  };
+  const contended = { ...scenario, services: { main: { ...main, initial, dynamo } }, clients };
+  return scenario.sites.length > 3 && dice.chance(25) ? withRemoteRegion(contended) : contended;
+}
