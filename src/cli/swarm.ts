@@ -69,7 +69,8 @@ export async function swarm(
     throw new UsageError(words.swarm.otherProtocol({ bug: bug.name, protocol: bug.protocol }));
   }
   const clash = (['protocol', 'bug', 'table'] as const).find((name) => values[name] !== undefined);
-  if (values.serial && clash) throw new UsageError(words.swarm.serialAlone({ option: `--${clash}` }));
+  if (values.serial && clash)
+    throw new UsageError(words.swarm.serialAlone({ option: `--${clash}` }));
   if (values.table) {
     const bugs = BUGS.filter(
       (each) => (!bug || each === bug) && (!protocol || each.protocol === protocol),

@@ -48,7 +48,7 @@ export { parentOperation } from './model.ts';
 export { isSameRunPart } from './scenario/same.ts';
 export { KINDS } from './datatypes/index.ts';
 export { isSerial } from './validation/level.ts';
-export { serialLevelIn } from './scenario/serial.ts';
+export { allowsSerial, serialLevelIn } from './scenario/serial.ts';
 export { SERIAL_PROFILE } from './swarm/dynamo/bugs.ts';
 export { recordedEventsOf } from './history/recorded-events.ts';
 export type { PaxosNote } from './protocol/dynamo/notes.ts';

@@ -27,4 +27,13 @@ export const MESSAGE_NAMES = {
   'handoff-ack': 'ack',
   merkle: 'anti-entropy',
   'merkle-versions': 'anti-entropy',
+  'paxos-prepare': 'Prepare',
+  'paxos-promise': 'Promise',
+  'paxos-reject': 'Reject',
+  'paxos-read': 'Read',
+  'paxos-read-reply': 'Read reply',
+  'paxos-propose': 'Propose',
+  'paxos-accepted': 'Accepted',
+  'paxos-commit': 'Commit',
+  'paxos-commit-ack': 'ack',
 } as const;

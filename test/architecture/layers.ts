@@ -78,8 +78,9 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
 
   'engine/laboratory/': engine(...RUNS, 'protocol/*/types.ts', 'protocol/*/settings-schema.ts'),
   'engine/swarm/': [
-...engine('causality', 'datatypes', 'history', 'kernel', 'protocol', 'scenario'),
-...engine('validation/level.ts')],
+    ...engine('causality', 'datatypes', 'history', 'kernel', 'protocol', 'scenario'),
+    ...engine('validation/level.ts'),
+  ],
   'engine/swarm/*/': [
     ...engine('causality', 'datatypes', 'history', 'kernel', 'protocol', 'scenario'),
     ...engine('checker/search/judge.ts'),

@@ -27,6 +27,7 @@ import {
   write,
 } from '../trace/dynamo/cluster.ts';
 import type { Cluster } from '../trace/dynamo/cluster.ts';
+import { chosenValueSurvives, onlyOneRivalPays, serial } from './paxos-steps.ts';
 
 type Given = Partial<Omit<DynamoConfig, 'members'>>;
 
@@ -209,6 +210,17 @@ const CHECKS: Record<DynamoBug, (given: Given) => boolean> = {
   // All three adds happen within the same second.
   'tags-by-clock': (given) =>
     writtenTogether(given, KINDS.set, (item) => ({ kind: 'act', name: 'add', fields: { item } })),
+
+  'promise-not-synced': (given) => {
+    const nodes = serial(3, given);
+    return onlyOneRivalPays(nodes, () => {
+      crash(nodes, 1);
+      restart(nodes, 1);
+    });
+  },
+  // Both proposers read the same clock.
+  'ballot-used-twice': (given) => onlyOneRivalPays(serial(3, given)),
+  'accepted-value-ignored': (given) => chosenValueSurvives(serial(3, given)),
 
   'replays-positions': (given) => {
     const words = ['laddoos ', 'diyas ', 'flowers '].map(

@@ -132,7 +132,9 @@ function measured(service: Partial<ServiceSettings>, ...faults: Intervention[]):
     const answered = asked.filter(({ outcome }) => outcome === 'ok');
     // In each city either all requests succeed or none do; a mix fails the test.
     if (answered.length === 0) return null;
-    expect(answered).toHaveLength(asked.length);
+    // Under Paxos, a request that meets a rival for its wallet starts again and can miss the deadline.
+    if (service.write === 'SERIAL') expect(answered.length).toBeGreaterThan(0.8 * asked.length);
+    else expect(answered).toHaveLength(asked.length);
     const times = answered.map(({ invokedAt, finishedAt }) => finishedAt - invokedAt);
     return (median(times) - 2 * ACCESS) / 1000;
   };
@@ -144,13 +146,13 @@ function measured(service: Partial<ServiceSettings>, ...faults: Intervention[]):
   return { check: everywhere(true), payment: everywhere(false) };
 }
 
-/** Allows 0.2 ms, because a round trip between hosts of one city takes 0.1 ms. */
-function expectTimes(found: Times, calculated: Times): void {
+/** Allows 0.2 ms by default, because a round trip between hosts of one city takes 0.1 ms. */
+function expectTimes(found: Times, calculated: Times, tolerance = 0.2): void {
   const close = found.every((time, city) => {
     const expected = calculated[city]!;
     return time === null || expected === null
       ? time === expected
-      : Math.abs(time - expected) <= 0.2;
+      : Math.abs(time - expected) <= tolerance;
   });
   expect(close, `measured ${found.join(' / ')}, counted ${calculated.join(' / ')}`).toBe(true);
 }
@@ -173,6 +175,13 @@ test.each<[string, Partial<ServiceSettings>, Times, Times]>([
   const found = measured(service);
   expectTimes(found.check, check);
   expectTimes(found.payment, payment);
+});
+
+test('a SERIAL payment takes four QUORUM rounds and a read three; LOCAL_SERIAL stays in its city', () => {
+  const serial = measured(levels('SERIAL'));
+  expectTimes(serial.payment, [100, 120, 100], 0.5);
+  expectTimes(serial.check, [75, 90, 75], 0.5);
+  expectTimes(measured(levels('LOCAL_SERIAL')).payment, AT_HOME, 0.5);
 });
 
 const FAILURES = {

@@ -5,7 +5,8 @@ import { createSimulation } from '../../src/engine/scenario/create.ts';
 import { parseRun, scenarioProblems } from '../../src/engine/scenario/schema.ts';
 import type { ConsistencyLevelName, Scenario } from '../../src/engine/scenario/types.ts';
 import { BUGS } from '../../src/engine/swarm/bugs.ts';
-import { drawRun } from '../../src/engine/swarm/draw.ts';
+import { RECOVERED_AT, drawRun } from '../../src/engine/swarm/draw.ts';
+import { SERIAL_PROFILE } from '../../src/engine/swarm/dynamo/bugs.ts';
 import { PAYMENT_PROFILE } from '../../src/engine/swarm/raft/payment-bugs.ts';
 import { DEFAULT_PROFILE } from '../../src/engine/swarm/profile.ts';
 import { SWARM_PROPERTIES, applicableProperties } from '../../src/engine/swarm/properties.ts';
@@ -21,6 +22,7 @@ vi.setConfig({ testTimeout: 3_000_000 });
 const PROVE = Boolean(process.env['PROVE']);
 const SEEDS = PROVE ? 2000 : 25;
 const MERGED = PROVE ? 1000 : 8;
+const SERIAL = PROVE ? 10_000 : 20;
 const PAID = PROVE ? 1000 : 5;
 /** Profile with CRDT values, in the Dynamo modes only. */
 const MERGING = {
@@ -50,6 +52,8 @@ const QUICK = [
   'adds-when-merging',
   'tags-by-clock',
   'replays-positions',
+  'ballot-used-twice',
+  'accepted-value-ignored',
   'forgets-ids',
   'successor-asks-nobody',
 ];
@@ -74,6 +78,29 @@ test(`${PAID} random runs with interbank payments conserve money and leave no pa
   }
 });
 
+test(`${SERIAL} random SERIAL runs are linearizable, and answer every client after the repair`, () => {
+  for (let seed = 1; seed <= SERIAL; seed++) {
+    expect([seed, trySeed(seed, SERIAL_PROFILE)?.promise]).toEqual([seed, undefined]);
+  }
+});
+
+test('random SERIAL runs are valid, contended, and still have clients after the repair', () => {
+  const seen = new Set<string>();
+  for (let seed = 1; seed <= 10; seed++) {
+    const run = drawRun(seed, SERIAL_PROFILE);
+    expect(scenarioProblems(run.scenario)).toEqual([]);
+    const names = applicableProperties(run.scenario).promises.map(({ name }) => name);
+    expect(names).toEqual(expect.arrayContaining(['serial-is-linearizable', 'answers-again']));
+    const simulation = createSimulation(run);
+    simulation.runUntil(run.scenario.duration);
+    expect(simulation.history.at(-1)!.invokedAt).toBeGreaterThan(RECOVERED_AT);
+    for (const { happening } of simulation.chronicle) seen.add(happening.kind);
+  }
+  expect([...seen]).toEqual(
+    expect.arrayContaining(['paxos-lost', 'paxos-finishing', 'paxos-recognised']),
+  );
+});
+
 test('generated runs are valid and deterministic, and together cover every property', () => {
   const given = new Set<string>();
   for (let seed = 1; seed <= 1000; seed++) {
@@ -91,7 +118,8 @@ test('generated runs are valid and deterministic, and together cover every prope
     places: 3,
     dynamo: { n: 3, age: true },
   });
-  for (const { name } of applicableProperties(aged.scenario).promises) given.add(name);
+  for (const { scenario } of [aged, drawRun(1, SERIAL_PROFILE)])
+    for (const { name } of applicableProperties(scenario).promises) given.add(name);
   expect([...given].toSorted()).toEqual(SWARM_PROPERTIES.map(({ name }) => name).toSorted());
 });
 

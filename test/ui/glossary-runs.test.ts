@@ -188,6 +188,20 @@ const CHECKS: Record<Exclude<Term, 'rpo' | 'rto'>, (shown: ReturnType<typeof sho
     expect(noted(at(8), 'hint-handed-off')).not.toEqual([]);
     expect(balances(at(8))).toEqual(all(200));
   },
+  paxos: ({ at }) => {
+    const { operation } = noted(at(5), 'paxos-lost')[0]!;
+    expect(at(5).operation(operation)).toMatchObject({ outcome: 'declined' });
+    expect(
+      at(5)
+        .hands.map(({ outcome }) => outcome)
+        .toSorted(),
+    ).toEqual(['declined', 'ok']);
+  },
+  ballot: ({ at }) => {
+    const { higher, operation } = noted(at(5), 'paxos-lost')[0]!;
+    const again = noted(at(5), 'paxos-prepared').findLast((one) => one.operation === operation)!;
+    expect(again.ballot[0]).toBeGreaterThan(higher[0]);
+  },
   readRepair: ({ at }) => {
     expect(balances(at(5.9))).toEqual([600, 600, 300, 300, 300]);
     expect(noted(at(7), 'read-repaired')).not.toEqual([]);

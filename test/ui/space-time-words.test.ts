@@ -41,6 +41,15 @@ const KINDS: Readonly<Record<(RaftMessage | DynamoMessage)['kind'] | 'request' |
   'handoff-ack': true,
   merkle: true,
   'merkle-versions': true,
+  'paxos-prepare': true,
+  'paxos-promise': true,
+  'paxos-reject': true,
+  'paxos-read': true,
+  'paxos-read-reply': true,
+  'paxos-propose': true,
+  'paxos-accepted': true,
+  'paxos-commit': true,
+  'paxos-commit-ack': true,
 };
 
 const ACTS: Intervention[] = [
@@ -101,7 +110,13 @@ describe('message descriptions in the space-time diagram', async () => {
     mode,
   }));
   const switched = [...ACTS, ...turning].toSorted((a, b) => a.at - b.at);
+  const serial = ['read', 'write'].map((field) => ({
+    path: `services.main.${field}`,
+    value: 'SERIAL',
+  }));
+  const rivals = [pay(ms(1000), 'asha', 400), pay(ms(1000), 'ravi', 300)];
   const samples = [
+    ...sampleMessages(runOf({ mode: 'tunable', interventions: rivals, settings: serial })),
     ...sampleMessages(runOf({ mode: 'ap', interventions: switched, settings: crowd })),
     ...sampleMessages(runOf({ mode: 'cp', interventions: ACTS, settings: crowd })),
     ...sampleMessages(runOf({ mode: 'cp', interventions: ACTS, settings: short })),

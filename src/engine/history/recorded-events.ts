@@ -3,7 +3,9 @@ import type { OperationRecord } from './history.ts';
 import type { RecordedEvent } from './recorded.ts';
 
 /** An operation's invocation, and its completion unless it is still open. */
-export function recordedEventsOf(record: OperationRecord): readonly [RecordedEvent, RecordedEvent | null] {
+export function recordedEventsOf(
+  record: OperationRecord,
+): readonly [RecordedEvent, RecordedEvent | null] {
   const { op, process, outcome, seen } = record;
   const { key } = op;
   const isAnswered = outcome === 'ok' || outcome === 'declined';

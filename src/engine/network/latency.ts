@@ -32,7 +32,12 @@ interface Path extends PathSpec {
 const LATENCY = purpose('latency');
 /** By convention, the kinds of reply messages end in -reply or -ack. */
 const ANSWERS = /-(?:reply|ack)$/;
-const COPY_ANSWERS: ReadonlySet<string> = new Set(['copy-ack', 'append-entries-reply', 'paxos-accepted', 'paxos-commit-ack']);
+const COPY_ANSWERS: ReadonlySet<string> = new Set([
+  'copy-ack',
+  'append-entries-reply',
+  'paxos-accepted',
+  'paxos-commit-ack',
+]);
 
 function classOf({ messageClass, kind }: Transit): LinkLatencyClass {
   const tellsApart =

@@ -5,6 +5,7 @@
 import type { Micros } from '../model.ts';
 import { MODES, MODE_PRESETS } from '../protocol/modes.ts';
 import type { Levels, ModePreset } from '../protocol/record.ts';
+import { isSerial } from '../validation/level.ts';
 import type { Intervention, Mode, Run, Scenario, ServiceSettings } from './types.ts';
 
 /** A service with its mode's preset applied, from which replicas are built. */
@@ -38,7 +39,7 @@ export function protocolSettingsOf(
   return own ?? {};
 }
 
-/** Applies the mode's preset to a service. The service's own fields take precedence. */
+/** Applies the mode's preset to a service. The service's own fields take precedence; Paxos implies strict quorums. */
 export function resolveService(
   id: string,
   settings: ServiceSettings,
@@ -55,7 +56,7 @@ export function resolveService(
     initial,
     read: settings.read ?? preset.read,
     write: settings.write ?? preset.write,
-    quorum: settings.quorum ?? preset.quorum,
+    quorum: settings.quorum ?? (isSerial(settings.write) ? 'strict' : preset.quorum),
     readRepair: settings.readRepair ?? preset.readRepair,
     settings,
   };

@@ -1,11 +1,19 @@
 /** Tells whether a service runs Paxos. */
 import { isSerial } from '../validation/level.ts';
 import type { SerialLevel } from '../validation/level.ts';
+import { mergesAny } from './kinds.ts';
 import { modePreset, resolveServiceInMode } from './presets.ts';
 import type { Mode, ServiceSettings } from './types.ts';
 
 /** The serial level that the service has in `mode`; null if it has another, or if the mode ignores levels. */
-export function serialLevelIn(service: ServiceSettings, mode: Mode = service.mode): SerialLevel | null {
+export function serialLevelIn(
+  service: ServiceSettings,
+  mode: Mode = service.mode,
+): SerialLevel | null {
   const { write } = resolveServiceInMode('', service, mode);
   return modePreset(mode).agreesBy === 'versions' && isSerial(write) ? write : null;
 }
+
+/** True unless the service has CRDTs or staleness bounds, which validation refuses together with Paxos. */
+export const allowsSerial = (service: ServiceSettings): boolean =>
+  !mergesAny(service) && service.dynamo?.age !== true && service.dynamo?.darkAfter === undefined;

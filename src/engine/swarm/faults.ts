@@ -102,7 +102,11 @@ export function drawFaults(
   const faults: Intervention[] = [];
   for (let at = profile.calm + dice.below(pace); at < end; at += dice.between(1 * MS, 2 * pace)) {
     const kind = drawKind(dice, weights);
-    if (kind === 'crash' && dice.chance(60)) faults.push(...drawCrash(dice, breakable, at));
+    if (kind === 'crash' && profile.downtime !== null) {
+      const host = dice.oneOf(breakable.hosts);
+      const back = at + dice.between(1, profile.downtime);
+      faults.push({ kind, at, host }, { kind: 'restart', at: back, host });
+    } else if (kind === 'crash' && dice.chance(60)) faults.push(...drawCrash(dice, breakable, at));
     else if (kind) faults.push(drawFault(dice, breakable, kind, at));
   }
   return faults.filter(({ at }) => at < end).toSorted((a, b) => a.at - b.at);

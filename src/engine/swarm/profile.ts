@@ -46,6 +46,8 @@ export interface Profile {
   readonly touches: number;
   /** Maximum disk latency in microseconds; null = random. */
   readonly disk: Micros | null;
+  /** If set, a crash hits one host, which restarts within this many microseconds; null = random crashes. */
+  readonly downtime: Micros | null;
   /** Number of sites, each with one replica; null = random. */
   readonly places: number | null;
   /** If true, clients stop at the repair, so new writes cannot mask missed ones; null = random. */
@@ -76,6 +78,7 @@ export const DEFAULT_PROFILE: Profile = {
   // Off by default, so that existing seeds keep producing the same runs.
   touches: 0,
   disk: null,
+  downtime: null,
   places: null,
   stops: null,
   calm: 1_000_000,

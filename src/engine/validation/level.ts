@@ -1,6 +1,14 @@
 /** Named consistency levels. Where a number is given instead, it is a replica count. */
 export type ConsistencyLevelName =
-  'ONE' | 'TWO' | 'THREE' | 'QUORUM' | 'ALL' | 'LOCAL_ONE' | 'LOCAL_QUORUM' | 'EACH_QUORUM' | SerialLevel;
+  | 'ONE'
+  | 'TWO'
+  | 'THREE'
+  | 'QUORUM'
+  | 'ALL'
+  | 'LOCAL_ONE'
+  | 'LOCAL_QUORUM'
+  | 'EACH_QUORUM'
+  | SerialLevel;
 
 /** The levels at which every operation runs Paxos: among all of a key's replicas, or those of one region. */
 export type SerialLevel = 'SERIAL' | 'LOCAL_SERIAL';

@@ -253,6 +253,7 @@ export const en = {
   },
   /** Messages for switching mode mid-run. */
   switchNow: {
+    notSerial: 'Not possible: SERIAL and LOCAL_SERIAL must be on from the start of a run.',
     lead: 'The run goes on in another mode. Each replica starts from the data it has; the switch carries no data across a partition.',
     to: (p: { rule: string }) => `From now on: ${p.rule}`,
     other:

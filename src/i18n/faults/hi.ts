@@ -235,6 +235,7 @@ export const hi: FaultMessages = {
     storm: (p) => `${amount(p.lasts)} का तूफ़ान`,
   },
   switchNow: {
+    notSerial: 'यह नहीं हो सकता: SERIAL और LOCAL_SERIAL रन के शुरू से ही चालू होने चाहिए।',
     lead: 'रन नए mode में चलता रहेगा। हर replica अपने पास के डेटा से शुरू करेगा; mode बदलने से partition के पार कोई डेटा नहीं जाता।',
     to: (p) => `अब से: ${p.rule}`,
     other: 'पेज पर mode चुनना अलग बात है: तब वही रिक्वेस्ट और कट शुरू से फिर चलते हैं।',

@@ -93,6 +93,16 @@ const entries: Readonly<Record<Term, Entry>> = {
     'The replicas that must respond before an operation succeeds, often a majority. With R + W > N, read and write quorums overlap. That does not protect a balance: two payments can both read ₹600, both pass the check and both write, even without a partition. A quorum is not a lock; that takes a conditional write (only if the value is unchanged), consensus (one agreed order, as in Raft), or one owner per account.',
     'R + W > N, no cable is cut, and two payments start at the same instant.',
   ],
+  paxos: [
+    'a majority agrees on each write',
+    'A consensus protocol. Cassandra runs it for each key to make a conditional write (a lightweight transaction), at the level SERIAL. A coordinator gets a majority’s promise (Prepare), reads the value (Read), gets its new value accepted (Propose) and has it stored (Commit). Two payments cannot start from the same balance. The price is four round trips, and no answer without a majority. LOCAL_SERIAL protects only within one region.',
+    'Asha and Ravi pay at the same moment. One loses, tries again, reads the new balance and is declined.',
+  ],
+  ballot: [
+    'the number of one attempt in Paxos',
+    'Every attempt in Paxos has a ballot that no other attempt has. A replica that has promised a ballot rejects all lower ones. The loser may have read a value that the winner is about to change, so it waits a random time and starts again with a higher ballot.',
+    'Two payments compete. Watch which ballot this replica promises, and which it accepts.',
+  ],
   lww: [
     'the newest timestamp wins',
     'Of two conflicting writes, replicas keep the one with the higher timestamp and silently drop the other. They converge, but an acknowledged write can be lost; with skewed clocks, even the later one.',

@@ -100,6 +100,16 @@ export const hiLatn: GlossaryMessages = {
       'Utne replicas jinka jawab operation poora hone ke liye zaroori hai, aksar majority. Agar R + W > N ho, toh read aur write ke quorums overlap karte hain. Isse balance safe nahi hota: partition ke bina bhi do payments ₹600 padh sakte hain, dono check paas kar sakte hain aur dono likh sakte hain. Quorum lock nahi hai; uske liye conditional write, consensus, ya har account ka ek hi owner chahiye.',
       'R + W > N hai, koi cable nahi kati, aur do payments ek hi pal mein shuru hote hain.',
     ],
+    paxos: [
+      'har write par majority ki sehmati',
+      'Ek consensus protocol. Cassandra SERIAL level par conditional write (lightweight transaction) ke liye ise har key par chalata hai. Coordinator majority se promise leta hai (Prepare), value padhta hai (Read), nayi value accept karwata hai (Propose) aur use store karwata hai (Commit). Do payments ek hi balance se shuru nahi ho sakte. Keemat hai chaar round trips, aur majority ke bina jawab nahi milta. LOCAL_SERIAL sirf ek region ke andar bachata hai.',
+      'Asha aur Ravi ek hi pal mein pay karte hain. Ek payment haarta hai, phir koshish karta hai, naya balance padhta hai aur decline hota hai.',
+    ],
+    ballot: [
+      'Paxos mein ek koshish ka number',
+      'Paxos mein har koshish ka apna ballot hota hai, jo kisi aur koshish ka nahi hota. Replica jis ballot ko promise de chuka hai, usse chhote sab ballots reject karta hai. Haarne wale ne shayad woh value padhi ho jise jeetne wala badalne ja raha hai, isliye woh random der rukta hai aur bade ballot se phir shuru karta hai.',
+      'Do payments mein muqabla hai. Dekhiye, yeh replica kis ballot ko promise deta hai aur kise accept karta hai.',
+    ],
     lww: [
       'sabse naya timestamp jeetta hai',
       'Do writes mein conflict ho, toh replicas bade timestamp wala rakhte hain aur doosre ko chupchaap hata dete hain. Replicas mel kha jaate hain, par confirm hua write kho sakta hai; agar clocks aage-peeche hon, toh baad wala write bhi.',

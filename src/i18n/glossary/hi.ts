@@ -108,6 +108,16 @@ export const hi: GlossaryMessages = {
       'उतने replica जिनका जवाब ऑपरेशन पूरा होने के लिए ज़रूरी है, अक्सर majority। अगर R + W > N हो, तो read और write के quorum में कम से कम एक replica साझा होता है। इससे बैलेंस सुरक्षित नहीं होता: partition के बिना भी दो पेमेंट ₹600 पढ़ सकते हैं, दोनों को रक़म काफ़ी लग सकती है और दोनों लिख सकते हैं। Quorum lock नहीं है; उसके लिए conditional write, consensus, या हर खाते का एक ही owner चाहिए।',
       'R + W > N है, कोई केबल नहीं कटी, और दो पेमेंट एक ही पल में शुरू होते हैं।',
     ],
+    paxos: [
+      'हर write पर majority की सहमति',
+      'एक consensus protocol। Cassandra SERIAL level पर conditional write (lightweight transaction) के लिए इसे हर key पर चलाता है। Coordinator majority से promise लेता है (Prepare), वैल्यू पढ़ता है (Read), नई वैल्यू accept करवाता है (Propose) और उसे स्टोर करवाता है (Commit)। दो पेमेंट एक ही बैलेंस से शुरू नहीं हो सकते। क़ीमत है चार round trip, और majority के बिना जवाब नहीं मिलता। LOCAL_SERIAL सिर्फ़ एक रीजन के अंदर बचाता है।',
+      'आशा और रवि एक ही पल में पेमेंट करते हैं। एक पेमेंट हारता है, फिर कोशिश करता है, नया बैलेंस पढ़ता है और decline होता है।',
+    ],
+    ballot: [
+      'Paxos में एक कोशिश का नंबर',
+      'Paxos में हर कोशिश का अपना ballot होता है, जो किसी और कोशिश का नहीं होता। Replica जिस ballot को promise दे चुका है, उससे छोटे सब ballot reject करता है। हारने वाले ने शायद वह वैल्यू पढ़ी हो जिसे जीतने वाला बदलने जा रहा है, इसलिए वह रैंडम देर रुकता है और बड़े ballot से फिर शुरू करता है।',
+      'दो पेमेंट में मुक़ाबला है। देखिए, यह replica किस ballot को promise देता है और किसे accept करता है।',
+    ],
     lww: [
       'सबसे नया timestamp जीतता है',
       'अगर दो write टकराएँ, तो replica बड़े timestamp वाला रखते हैं और दूसरे को चुपचाप हटा देते हैं। Replica मेल खा जाते हैं, पर कन्फ़र्म हुआ write खो सकता है; अगर घड़ियाँ आगे-पीछे हों, तो बाद वाला write भी।',

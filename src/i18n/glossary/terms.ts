@@ -27,6 +27,8 @@ const SPELLINGS = {
   eventual: /eventual(?: consistency|ly consistent)/i,
   tunable: /tunable(?: consistency)?|consistency levels?|N, R,? (?:and |aur |और )?W/i,
   quorum: /quorums?|R \+ W > N/i,
+  paxos: /Paxos|(?:LOCAL_)?SERIAL|[Cc]onditional writes?|[Ll]ightweight transactions?/,
+  ballot: /ballots?/i,
   lww: /last[ -]write[ -]wins|LWW/i,
   crdt: /CRDTs?/,
   hintedHandoff: /hinted hand-?offs?/i,

@@ -119,7 +119,7 @@ export const en = {
     'serial-mixed': (p: { field: string; with: string }) =>
       `${p.field} asks for Paxos, so ${p.with} must have the same level: both SERIAL, or both LOCAL_SERIAL. A plain read or write would bypass Paxos.`,
     'serial-sloppy': (p: { field: string; with: string }) =>
-      `${p.field} asks for Paxos, so ${p.with} must be "strict" (in AP mode it is "sloppy" unless you set it): two sloppy quorums may not overlap.`,
+      `${p.field} asks for Paxos, so ${p.with} must be "strict": two sloppy quorums may not overlap.`,
     'serial-merging': (p: { field: string; with: string }) =>
       `${p.field} asks for Paxos, which puts writes in one order, but ${p.with} has a CRDT, which merges them. Give the CRDT a service of its own.`,
     'serial-age': (p: { field: string; with: string }) =>

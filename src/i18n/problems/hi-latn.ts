@@ -105,7 +105,7 @@ export const hiLatn: ProblemMessages = {
     'serial-mixed': (p) =>
       `${p.field} Paxos maangta hai, isliye ${p.with} ka level bhi wahi hona chahiye: dono SERIAL, ya dono LOCAL_SERIAL. Saadharan read ya write Paxos se hokar nahi jaata.`,
     'serial-sloppy': (p) =>
-      `${p.field} Paxos maangta hai, isliye ${p.with} "strict" hona chahiye (AP mode mein, agar aap na badlein, yeh "sloppy" hota hai): zaroori nahi ki do sloppy quorums overlap karein.`,
+      `${p.field} Paxos maangta hai, isliye ${p.with} "strict" hona chahiye: zaroori nahi ki do sloppy quorums overlap karein.`,
     'serial-merging': (p) =>
       `${p.field} Paxos maangta hai, jo writes ko ek order mein rakhta hai, par ${p.with} mein CRDT hai, jo unhe merge karta hai. CRDT ko alag service dijiye.`,
     'serial-age': (p) =>

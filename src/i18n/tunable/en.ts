@@ -40,6 +40,16 @@ export const en = {
     `A write waits for ${p.write}, a read asks ${p.read}: the quorums may not overlap.`,
   standInsMiss: (p: { write: string; read: string }) =>
     `A write waits for ${p.write}, a read asks ${p.read}: in a sloppy quorum a fallback may take the write, so they may not overlap.`,
+  serial: {
+    SERIAL:
+      'SERIAL is linearizable: every read and write goes through Paxos, so two payments never start from the same balance.',
+    LOCAL_SERIAL:
+      'LOCAL_SERIAL runs a separate Paxos in each region. It is linearizable only if one region uses the key: payments in two regions can start from the same balance.',
+    rounds:
+      'A write takes four round trips and a read three; one that meets a rival may have to start again. R and W change together.',
+    fixed:
+      'Paxos always uses strict quorums, needs no read repair, and takes its timestamps from its ballots.',
+  },
   notYet: 'Overlap alone does not give linearizability:',
   notEven: 'Even an overlap would not give linearizability:',
   seeRun: 'see a run that violates it.',

@@ -35,6 +35,16 @@ export const hi: TunableMessages = {
   misses: (p) => `${quorums(p)}: quorum का overlap पक्का नहीं।`,
   standInsMiss: (p) =>
     `${quorums(p)}: sloppy quorum में write कोई fallback ले सकता है, इसलिए overlap पक्का नहीं।`,
+  serial: {
+    SERIAL:
+      'SERIAL linearizable है: हर read और write Paxos से होकर जाता है, इसलिए दो पेमेंट कभी एक ही बैलेंस से शुरू नहीं होते।',
+    LOCAL_SERIAL:
+      'LOCAL_SERIAL हर रीजन में अलग Paxos चलाता है। यह तभी linearizable है जब key को एक ही रीजन इस्तेमाल करे: दो रीजनों के पेमेंट एक ही बैलेंस से शुरू हो सकते हैं।',
+    rounds:
+      'Write में चार round trip लगते हैं और read में तीन; दूसरी रिक्वेस्ट से टकराने पर फिर से शुरू करना पड़ सकता है। R और W साथ बदलते हैं।',
+    fixed:
+      'Paxos हमेशा strict quorum लेता है, उसे read repair नहीं चाहिए, और उसके timestamp ballot से आते हैं।',
+  },
   notYet: 'सिर्फ़ overlap से linearizability नहीं मिलती:',
   notEven: 'अगर overlap होता, तब भी linearizability पक्की नहीं होती:',
   seeRun: 'वह रन देखिए जिसमें यह टूटती है।',

@@ -10,6 +10,7 @@ import {
   protocolSettingsOf,
 } from '../../engine/index.ts';
 import type { Bug, Mode, Run, Scenario, ServiceSettings } from '../../engine/index.ts';
+import { allowsSerial, isSerial, serialLevelIn } from '../../engine/internal.ts';
 import { enabledBugs } from './fault-status.ts';
 import { mainServiceOf } from './main-service.ts';
 import type { SettingChange } from '../state/state.ts';
@@ -40,8 +41,40 @@ function affectedServices(scenario: Scenario, { kind }: Pick<Bug, 'kind'>): read
   );
 }
 
+const isOfPaxos = ({ profile }: Bug): boolean => isSerial(profile.service.write);
+
+/** True if the main service runs Paxos, or can be switched to it. */
+function offersPaxos(scenario: Scenario): boolean {
+  const { settings } = mainServiceOf(scenario);
+  return (
+    serialLevelIn(settings) !== null || (settings.switchable === true && allowsSerial(settings))
+  );
+}
+
 const ofProtocol = (protocol: BugProtocol, scenario: Scenario): readonly Bug[] =>
-  BUGS.filter((bug) => bug.protocol === protocol && affectedServices(scenario, bug).length > 0);
+  BUGS.filter(
+    (bug) =>
+      bug.protocol === protocol &&
+      affectedServices(scenario, bug).length > 0 &&
+      (!isOfPaxos(bug) || offersPaxos(scenario)),
+  );
+
+/** A bug of Paxos needs Paxos: the mode and levels that turn it on. Null for other bugs, or if it is on already. */
+export function paxosSetupFor(
+  run: Run,
+  name: InjectedBugName | null,
+): { readonly mode: Mode; readonly changes: readonly SettingChange[] } | null {
+  const bug = BUGS.find((one) => one.name === name);
+  const resolved = resolveScenario(run);
+  if (!bug || !isOfPaxos(bug) || !resolved.ok) return null;
+  const { id, settings } = mainServiceOf(resolved.value);
+  if (serialLevelIn(settings) !== null) return null;
+  const changes = Object.entries(bug.profile.service).map(([field, value]) => ({
+    path: `services.${id}.${field}`,
+    value,
+  }));
+  return { mode: bug.profile.modes[0]!, changes };
+}
 
 const path = (service: string, protocol: BugProtocol): string =>
   `services.${service}.${protocol}.bug`;

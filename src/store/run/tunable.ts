@@ -16,6 +16,7 @@ import type {
   Run,
   Scenario,
 } from '../../engine/index.ts';
+import { allowsSerial, isSerial } from '../../engine/internal.ts';
 import { withFocus } from './focus.ts';
 import { mainServiceOf } from './main-service.ts';
 import { REPLICA_COUNT_FIELDS, MODE_FIELDS, modeFieldPath, switched } from './tuning.ts';
@@ -110,7 +111,9 @@ export function tunableOf(
       SettingOrigin
     >,
     copiesByHand: byHand.has(modeFieldPath(id, replicaCountField(agreement))),
-    levels: levelsFor(agreement, [values.read, values.write]),
+    levels: levelsFor(agreement, [values.read, values.write]).filter(
+      (level) => !isSerial(level) || allowsSerial(settings),
+    ),
     agreement,
     patience: clientTimeoutsOf(under.value, id, byHand),
   };
@@ -148,8 +151,20 @@ function phoneKey(scenario: Scenario, service: string): string {
 const replicaCountField = ({ kept }: QuorumAnalysis): ReplicaCountField =>
   kept.where === 'anywhere' ? 'dynamo.n' : 'dynamo.perRegion';
 
-const WHEREVER: readonly ConsistencyLevelName[] = ['ONE', 'TWO', 'THREE', 'QUORUM', 'ALL'];
-const BY_REGION: readonly ConsistencyLevelName[] = ['LOCAL_ONE', 'LOCAL_QUORUM', 'EACH_QUORUM'];
+const WHEREVER: readonly ConsistencyLevelName[] = [
+  'ONE',
+  'TWO',
+  'THREE',
+  'QUORUM',
+  'ALL',
+  'SERIAL',
+];
+const BY_REGION: readonly ConsistencyLevelName[] = [
+  'LOCAL_ONE',
+  'LOCAL_QUORUM',
+  'EACH_QUORUM',
+  'LOCAL_SERIAL',
+];
 /** Replica counts of the levels that name a fixed number. */
 const NUMBERS: Partial<Record<ConsistencyLevelName | number, number>> = { TWO: 2, THREE: 3 };
 
@@ -200,6 +215,27 @@ export function changeOf<F extends ModeField>(
   value: ModeValues[F],
 ): SettingChange {
   return { path: modeFieldPath(service, field), value };
+}
+
+/**
+ * Sets the read or write level. Paxos needs the same level for both and strict quorums, so choosing a serial level
+ * sets those too, and leaving it gives the other level the same majority without Paxos.
+ */
+export function levelChanges(
+  tunable: Tunable,
+  field: 'read' | 'write',
+  level: ModeValues['read'],
+): SettingChange[] {
+  const { values } = tunable;
+  const other = field === 'read' ? 'write' : 'read';
+  const changes = [changeOf(tunable, field, level)];
+  if (isSerial(level)) {
+    changes.push(changeOf(tunable, other, level));
+    if (values.quorum === 'sloppy') changes.push(changeOf(tunable, 'quorum', 'strict'));
+  } else if (isSerial(values[other])) {
+    changes.push(changeOf(tunable, other, values[other] === 'SERIAL' ? 'QUORUM' : 'LOCAL_QUORUM'));
+  }
+  return changes;
 }
 
 /** Sets the replica count, lowering any read or write level that would exceed it. */

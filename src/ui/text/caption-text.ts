@@ -1,4 +1,5 @@
 /** Chooses the caption from the run's actual state, never from a fixed script. */
+import { serialLevelIn } from '../../engine/internal.ts';
 import type { FoundViolation, Mode, OperationRecord, Scenario } from '../../engine/index.ts';
 import {
   hasVoterMajority,
@@ -241,6 +242,8 @@ function whyViolated({ free }: Messages, state: CaptionState): string | null {
   // Ignore violations from before a mode switch; they belong to the previous mode.
   const since = Math.max(periods.at(-1)!.since, epoch.switched ? epoch.since : 0);
   if (isVoted(currentMode(state))) return null;
+  // At SERIAL only an injected bug causes violations.
+  if (serialLevelIn(mainService(state.scenario), currentMode(state)) === 'SERIAL') return null;
   const isOfLag = ({ time, cause }: FoundViolation): boolean =>
     time >= since && cause.kind === 'lag';
   if (!violations.findLast(isOfLag)) return null;

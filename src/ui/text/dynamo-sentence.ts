@@ -1,4 +1,5 @@
 import type { LogEvent, DynamoNote } from '../../engine/index.ts';
+import type { PaxosNote } from '../../engine/internal.ts';
 import type { SentenceParts, TextContext } from './parts.ts';
 
 /** Describes a log event that comes from the Dynamo protocol. */
@@ -6,7 +7,7 @@ export function dynamoSentence(
   { inside }: TextContext,
   line: LogEvent,
   parts: SentenceParts,
-  happening: DynamoNote,
+  happening: Exclude<DynamoNote, PaxosNote>,
 ): string {
   const { says: text } = inside.feed;
   const { place } = parts;

@@ -9,6 +9,7 @@ import { callSentence } from './call-sentence.ts';
 import { dynamoSentence } from './dynamo-sentence.ts';
 import { SentenceParts, nameOfClient } from './parts.ts';
 import type { HappeningOfKind, TextContext } from './parts.ts';
+import { paxosSentence } from './paxos-sentence.ts';
 import { raftSentence } from './raft-sentence.ts';
 import { touchedSentence } from './touched.ts';
 
@@ -61,6 +62,14 @@ export function sentenceOf(context: TextContext, line: LogEvent): string {
     case 'suspected':
     case 'alive-again':
       return dynamoSentence(context, line, parts, happening);
+    case 'paxos-prepared':
+    case 'paxos-promised':
+    case 'paxos-finishing':
+    case 'paxos-recognised':
+    case 'paxos-proposed':
+    case 'paxos-chosen':
+    case 'paxos-lost':
+      return paxosSentence(context, parts, happening);
     case 'cut':
     case 'healed':
       return text[happening.kind]({ cables: parts.cables });

@@ -37,6 +37,15 @@ const KINDS = [
   'handoff-ack',
   'merkle',
   'merkle-versions',
+  'paxos-prepare',
+  'paxos-promise',
+  'paxos-reject',
+  'paxos-read',
+  'paxos-read-reply',
+  'paxos-propose',
+  'paxos-accepted',
+  'paxos-commit',
+  'paxos-commit-ack',
 ] as const;
 export type MessageKind = (typeof KINDS)[number];
 

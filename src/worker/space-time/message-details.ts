@@ -91,6 +91,7 @@ function chainTo(known: Known, passage: Passage): Passage[] {
 /** Returns the operations and versions that a payload refers to, besides the one that the message serves. */
 function namedIn(payload: Payload): readonly OperationId[] {
   if ('version' in payload) return [payload.version.value.id];
+  if ('proposal' in payload) return [payload.proposal.version?.value.id ?? 0];
   if ('versions' in payload) return payload.versions.map(({ value }) => value.id);
   if ('ids' in payload) return payload.ids;
   if (!('entries' in payload)) return [];

@@ -100,7 +100,8 @@ function step(of: Cluster, replica: ReplicaId, input: Input<DynamoTypes>): void 
     send: (to, message) => outbox.push({ kind: 'send', flight: { from: replica, to, message } }),
     setTimer(timer, min, max) {
       of.timers[replica]!.set(timer, of.now + min);
-      if (timer.startsWith('operation/')) of.log.push(`  timer ${describe.timer(timer, min, max)}`);
+      if (/^(operation|paxos\/back-off)\//.test(timer))
+        of.log.push(`  timer ${describe.timer(timer, min, max)}`);
     },
     cancelTimer: (timer) => of.timers[replica]!.delete(timer),
     respond: (id, reply) => outbox.push({ kind: 'respond', id, reply }),

@@ -7,6 +7,9 @@ import type {
   DynamoTimer,
   DynamoVersion,
 } from '../../../src/engine/protocol/dynamo/types.ts';
+import type { Ballot } from '../../../src/engine/protocol/dynamo/paxos/ballot.ts';
+import { isPaxosMessage } from '../../../src/engine/protocol/dynamo/paxos/types.ts';
+import type { PaxosMessage, Proposal } from '../../../src/engine/protocol/dynamo/paxos/types.ts';
 import type { Flight } from './cluster.ts';
 
 /** Formats an operation id: `c1.0` is the first operation of client 1. */
@@ -21,8 +24,8 @@ function version({ key, value: held, stamp, vector }: DynamoVersion): string {
 }
 
 export function timer(of: DynamoTimer, min?: Micros, max?: Micros): string {
-  const [name, operation] = of.split('/');
-  const label = operation === undefined ? name! : `${name} ${id(Number(operation))}`;
+  const [, name = of, operation] = /^(\D+)\/(\d+)/.exec(of) ?? [];
+  const label = operation === undefined ? name : `${name} ${id(Number(operation))}`;
   if (min === undefined || max === undefined) return label;
   return `${label} ${min === max ? min / 1000 : `${min / 1000}-${max / 1000}`}ms`;
 }
@@ -55,7 +58,25 @@ export function reply({ outcome, why, seen, data, answeredBy, gathered }: Reply)
     .join(' ');
 }
 
+const ballot = ([number, proposer]: Ballot): string => `${number}/n${proposer}`;
+
+function proposal(of: Proposal | null, committed = false): string {
+  if (of === null) return 'none';
+  const content = of.version ? value(of.version.value) : 'empty';
+  return `${content}@${ballot(of.ballot)}${committed ? ' committed' : ''}`;
+}
+
+function paxos(of: PaxosMessage): string {
+  if (of.kind === 'paxos-promise') return ` accepted=${proposal(of.accepted, of.committed)}`;
+  if (of.kind === 'paxos-reject') return ` promised=${ballot(of.promised)}`;
+  if (of.kind === 'paxos-read') return of.missed ? ` missed=${proposal(of.missed)}` : '';
+  if (of.kind === 'paxos-read-reply') return ` ${value(of.version.value)}`;
+  return 'proposal' in of ? ` ${proposal(of.proposal)}` : '';
+}
+
 export function flight({ from, to, message }: Flight): string {
+  if (isPaxosMessage(message))
+    return `n${from}->n${to} ${message.kind} ${ballot(message.ballot)}${paxos(message)}`;
   const { kind } = message;
   const head = `n${from}->n${to} ${kind}`;
   if (kind === 'read-request') return `${head} ${id(message.operation)} ${message.key}`;
@@ -88,16 +109,23 @@ export function flight({ from, to, message }: Flight): string {
 
 export function record(of: DynamoRecord): string {
   if (of.kind === 'applied') return `applied ${version(of.version)}`;
+  if (of.kind === 'paxos-ballot') return `paxos-ballot ${ballot(of.ballot)}`;
+  if (of.kind === 'paxos-acceptor') {
+    const { promised, accepted, committed } = of.acceptor;
+    return `paxos-acceptor promised=${ballot(promised)} accepted=${proposal(accepted, committed)}`;
+  }
   if (of.kind === 'hint-stored')
     return `hint-stored for=n${of.hint.owner} ${version(of.hint.version)}`;
   return `hints-removed for=n${of.owner} ${of.ids.map(id).join(',')}`;
 }
 
-const OPERATIONS = new Set(['operation', 'version', 'versions', 'kept', 'dropped']);
+const OPERATIONS = new Set(['operation', 'version', 'versions', 'kept', 'dropped', 'read']);
 const REPLICAS = new Set(['asked', 'by', 'answered', 'replicas', 'owner', 'peer', 'replica']);
 
 export function note({ kind, ...parameters }: DynamoNote): string {
   const parts = Object.entries(parameters).map(([name, part]) => {
+    if (name === 'ballot' || name === 'higher')
+      return `${name}=${ballot(part as unknown as Ballot)}`;
     const list = [part].flat();
     const shown = list.map((item) => {
       if (OPERATIONS.has(name)) return id(Number(item));

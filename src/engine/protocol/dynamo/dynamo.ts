@@ -20,7 +20,13 @@ import {
 } from './hinted-handoff.ts';
 import { cloneHints, noHints } from './hints.ts';
 import { withForwardedReplies, onPassOn, forwardsToOwner } from './forwarding.ts';
-import { clonePaxos, emptyPaxos, isPaxosTimer, onPaxosMessage, onPaxosTimer } from './paxos/paxos.ts';
+import {
+  clonePaxos,
+  emptyPaxos,
+  isPaxosTimer,
+  onPaxosMessage,
+  onPaxosTimer,
+} from './paxos/paxos.ts';
 import { ownRegionFirst, ringUnder } from './placement.ts';
 import { onReadRepair } from './read-repair.ts';
 import { RecentWrites } from './dedupe.ts';

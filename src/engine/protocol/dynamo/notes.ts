@@ -18,17 +18,21 @@ export type PaxosNote =
   /** An earlier attempt has already decided this operation. */
   | (Attempt & { readonly kind: 'paxos-recognised' })
   /** The read round returned the version `read`, from which the proposal was computed. */
-  | (Attempt & { readonly kind: 'paxos-proposed'; readonly read: VersionId; readonly empty: boolean })
+  | (Attempt & {
+      readonly kind: 'paxos-proposed';
+      readonly read: VersionId;
+      readonly empty: boolean;
+    })
   | (Attempt & {
       readonly kind: 'paxos-chosen';
       readonly version: VersionId;
       readonly by: readonly ReplicaId[];
     })
-  /** Acceptors have promised the higher ballot `to`, so the proposer backs off. */
+  /** Acceptors have promised the `higher` ballot, so the proposer backs off. */
   | (Attempt & {
       readonly kind: 'paxos-lost';
       readonly round: 'prepare' | 'propose';
-      readonly to: Ballot;
+      readonly higher: Ballot;
     });
 
 export type DynamoNote =

@@ -142,10 +142,14 @@ export const DYNAMO_BUG_CASES: readonly Bug[] = [
   dynamo('promise-not-synced', 'serial-is-linearizable', {
     ...SERIAL,
     // An acceptor must restart between one proposer's Prepare and its rival's Propose.
-    weather: { ...CALM, crash: 80, delay: 20 },
-    places: 3,
+    weather: { ...CALM, crash: 60, block: 3 },
+    downtime: SECOND / 1000,
     pace: SECOND / 10,
-    gap: SECOND / 2,
+    gap: SECOND / 6,
+    places: 3,
+    dynamo: { n: 3 },
+    disk: 0,
+    removes: false,
   }),
   dynamo('ballot-used-twice', 'serial-is-linearizable', {
     ...SERIAL,

@@ -268,7 +268,8 @@ export const DYNAMO_PROPERTIES: readonly SwarmProperty[] = [
     kind: 'safety',
     // Without Paxos, deduplication state is lost in a crash and is not shared between coordinators.
     given: (conditions) =>
-      hasOnePaxos(conditions) || (!conditions.faults.has('crash') && dynamoSettings(conditions).coordinator !== 'member'),
+      hasOnePaxos(conditions) ||
+      (!conditions.faults.has('crash') && dynamoSettings(conditions).coordinator !== 'member'),
     kept: tookEffectOnce,
   },
   {

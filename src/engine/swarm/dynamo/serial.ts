@@ -12,10 +12,16 @@ const LOW_BALANCE = 60;
 /** Moves the last site to a region without clients, where LOCAL_SERIAL is still linearizable. */
 function withRemoteRegion(scenario: Scenario): Scenario {
   const remote = scenario.sites.at(-1)!.id;
-  const main = { ...scenario.services['main']!, read: 'LOCAL_SERIAL', write: 'LOCAL_SERIAL' } as const;
+  const main = {
+    ...scenario.services['main']!,
+    read: 'LOCAL_SERIAL',
+    write: 'LOCAL_SERIAL',
+  } as const;
   return {
     ...scenario,
-    sites: scenario.sites.map((site) => (site.id === remote ? { ...site, region: 'remote' } : site)),
+    sites: scenario.sites.map((site) =>
+      site.id === remote ? { ...site, region: 'remote' } : site,
+    ),
     services: { main },
     clients: scenario.clients.filter(({ site }) => site !== remote),
   };

@@ -4,12 +4,14 @@ import type { ValueKind } from '../../datatypes/record.ts';
 import { about as feedAbout } from './feed.ts';
 import { inspector } from './inspector.ts';
 import { modelCard } from './model-card.ts';
+import { paxos } from './paxos.ts';
 
 export const about = (name: ValueKind) => ({
   asShipped,
   feed: feedAbout(name),
   inspector,
   modelCard,
+  paxos,
 });
 export const en = about('rupees');
 

@@ -4,11 +4,13 @@ import { asShipped } from './as-shipped.ts';
 import { about as feedAbout } from './feed.ts';
 import { inspector } from './inspector.ts';
 import { modelCard } from './model-card.ts';
+import { paxos } from './paxos.ts';
 
 export const about = (name: ValueKind): InsideMessages => ({
   asShipped,
   feed: feedAbout(name),
   inspector,
   modelCard,
+  paxos,
 });
 export const hi = about('rupees');

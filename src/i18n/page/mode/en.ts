@@ -82,6 +82,8 @@ export const en = {
       write: 'replicas that a write waits for',
     },
     overlap: 'R + W > N: quorums overlap',
+    paxos: 'Paxos: linearizable',
+    localPaxos: 'Paxos in each region only',
     mayMiss: 'R + W ≤ N: quorums may miss',
     mayMissAnyway: 'These quorums may miss',
     overrides: 'The service’s own numbers override this mode.',

@@ -67,6 +67,8 @@ export const hiLatn: ModeMessages = {
       write: 'write kitne replicas ka wait kare',
     },
     overlap: 'R + W > N: quorums ka overlap pakka',
+    paxos: 'Paxos: linearizable',
+    localPaxos: 'Paxos sirf region ke andar',
     mayMiss: 'R + W ≤ N: overlap pakka nahi',
     mayMissAnyway: 'In quorums ka overlap pakka nahi',
     overrides: 'Service ke apne numbers chalenge, is mode ke nahi.',

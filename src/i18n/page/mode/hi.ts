@@ -62,6 +62,8 @@ export const hi: ModeMessages = {
       write: 'write कितने replica का इंतज़ार करे',
     },
     overlap: 'R + W > N: quorum का overlap पक्का',
+    paxos: 'Paxos: linearizable है',
+    localPaxos: 'Paxos सिर्फ़ रीजन के अंदर',
     mayMiss: 'R + W ≤ N: overlap पक्का नहीं',
     mayMissAnyway: 'इन quorum का overlap पक्का नहीं',
     overrides: 'सर्विस के अपने नंबर चलेंगे, इस mode के नहीं।',

@@ -30,6 +30,12 @@ export interface DotsInput {
   readonly said?: (flight: FlightFrame) => string | undefined;
 }
 
+const REPLICA_REQUESTS: ReadonlySet<FlightFrame['kind']> = new Set([
+  'read-request',
+  'paxos-prepare',
+  'paxos-read',
+]);
+
 /** Only the first message of each operation and class gets a label, so a fan-out has just one. */
 export function dotsOf({
   frame,
@@ -52,8 +58,8 @@ export function dotsOf({
       const fan = `${flight.serves}/${own ?? flight.messageClass}`;
       if (!labelled.has(fan)) {
         labelled.add(fan);
-        // A read request from a replica belongs to the protocol, so it does not get the user's operation as label.
-        const isOwn = !named || flight.kind !== 'read-request';
+        // A request from a replica belongs to the protocol, so it does not get the user's operation as label.
+        const isOwn = !named || !REPLICA_REQUESTS.has(flight.kind);
         label = own ?? (isOwn ? labelOf(flight, operations.get(flight.serves), words) : null);
       }
     }

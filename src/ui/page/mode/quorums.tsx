@@ -1,17 +1,24 @@
 /** Inline controls for N, R and W, with whether reads are guaranteed to see the latest write. */
-import type { QuorumAnalysis } from '../../../store/run/tunable.ts';
+import { isSerial } from '../../../engine/internal.ts';
+import type { Tunable } from '../../../store/run/tunable.ts';
 import type { Messages } from '../../../i18n/en.ts';
 import { useActions, useMessages } from '../../base/context.ts';
 import { useTuner } from '../../panels/tunable/use-tunable.ts';
 import { GradeMark } from '../dashboard/grade-mark.tsx';
 
 /** Sloppy quorums and region-local levels can fail to overlap even though R + W > N. */
-function overlapOf({ tunable: messages }: Messages, agreement: QuorumAnalysis) {
+function overlapOf({ tunable: messages }: Messages, { agreement, values }: Tunable) {
   const { shared, standIns, read, write, copies } = agreement;
+  if (isSerial(values.write))
+    return shared > 0
+      ? ({ grade: 'good', text: messages.paxos } as const)
+      : ({ grade: 'partial', text: messages.localPaxos } as const);
   if (shared > 0 && !standIns) return { grade: 'good', text: messages.overlap } as const;
   const isAbove = read.need + write.need > copies.length;
   return { grade: 'partial', text: isAbove ? messages.mayMissAnyway : messages.mayMiss } as const;
 }
+
+type Level = Tunable['values']['read'];
 
 const upTo = (most: number): number[] => Array.from({ length: most }, (_, index) => index + 1);
 
@@ -21,11 +28,11 @@ export function Quorums() {
   const tuner = useTuner();
   if (!tuner) return null;
   const { tunable: messages } = words;
-  const { agreement, values } = tuner.tunable;
+  const { agreement, values, levels } = tuner.tunable;
   const { kept: replication, copies } = agreement;
   // If the replication factor is per region, N changes in steps of one replica per region.
   const step = copies.length / replication.count;
-  const { grade, text } = overlapOf(words, agreement);
+  const { grade, text } = overlapOf(words, tuner.tunable);
   return (
     <>
       <Choice
@@ -33,17 +40,21 @@ export function Quorums() {
         means={messages.letters.n}
         value={copies.length}
         options={upTo(replication.most).map((each) => each * step)}
-        choose={(n) => tuner.keep(n / step)}
+        choose={(n) => tuner.keep(Number(n) / step)}
       />
       {(['read', 'write'] as const).map((field) => (
         <Choice
           key={field}
           letter={field === 'read' ? 'R' : 'W'}
           means={messages.letters[field]}
-          // A region-aware level is shown by name, since it is not a plain replica count.
-          value={agreement[field].where === 'anywhere' ? agreement[field].need : values[field]}
-          options={upTo(copies.length)}
-          choose={(count) => tuner.set(field, count)}
+          // A serial or region-aware level is shown by name, since it is not a plain replica count.
+          value={
+            agreement[field].where === 'anywhere' && !isSerial(values[field])
+              ? agreement[field].need
+              : values[field]
+          }
+          options={[...upTo(copies.length), ...levels.filter((level) => level === 'SERIAL')]}
+          choose={(level) => tuner.setLevel(field, level)}
         />
       ))}
       <button
@@ -65,9 +76,9 @@ export function Quorums() {
 function Choice(props: {
   readonly letter: string;
   readonly means: string;
-  readonly value: number | string;
-  readonly options: readonly number[];
-  readonly choose: (value: number) => void;
+  readonly value: Level;
+  readonly options: readonly Level[];
+  readonly choose: (value: Level) => void;
 }) {
   const { letter, means, value, options } = props;
   const all = options.some((each) => each === value) ? options : [value, ...options];
@@ -75,7 +86,7 @@ function Choice(props: {
     <label title={means}>
       <b>{letter}</b>
       <span className="sr-only">: {means}</span>
-      <select value={value} onChange={({ target }) => props.choose(Number(target.value))}>
+      <select value={value} onChange={({ target }) => props.choose(all[target.selectedIndex]!)}>
         {all.map((each) => (
           <option key={each}>{each}</option>
         ))}

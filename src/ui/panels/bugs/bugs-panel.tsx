@@ -1,7 +1,7 @@
 /** The injected-bugs panel: lists each protocol's bugs, one of which can be enabled. */
 import { Fragment, useId, useMemo } from 'react';
 import type { ReactNode } from 'react';
-import { enableBugChanges, injectedBugGroups } from '../../../store/run/bugs.ts';
+import { enableBugChanges, injectedBugGroups, paxosSetupFor } from '../../../store/run/bugs.ts';
 import type { InjectedBugGroup, InjectedBugName } from '../../../store/run/bugs.ts';
 import { list } from '../../../i18n/format.ts';
 import { loadBugMessages } from '../../../i18n/catalogues.ts';
@@ -64,8 +64,11 @@ function BugOptions({
   const run = useApp((state) => state.run);
   const { names, on, rule: switchToMode, protocol } = group;
   const isOn = (name: InjectedBugName | null): boolean => switchToMode === null && on === name;
-  const choose = (name: InjectedBugName | null) => () =>
-    actions.tune(enableBugChanges(run, protocol, name), switchToMode ?? undefined);
+  const choose = (name: InjectedBugName | null) => () => {
+    const paxos = paxosSetupFor(run, name);
+    const changes = [...enableBugChanges(run, protocol, name), ...(paxos?.changes ?? [])];
+    actions.tune(changes, paxos?.mode ?? switchToMode ?? undefined);
+  };
   const option = (name: InjectedBugName | null, title: string, text: string) => (
     <Fragment key={title}>
       <label className="mistake">

@@ -25,6 +25,7 @@ const BY = {
   johnson: ['Johnson and Thomas', 'The Maintenance of Duplicate Databases (RFC 677)', 1975],
   critique: ['Kleppmann', 'A Critique of the CAP Theorem', 2015],
   kleppmann: ['Kleppmann', 'Designing Data-Intensive Applications', 2017],
+  lamport: ['Lamport', 'Paxos Made Simple', 2001],
   nist: ['Swanson et al.', 'Contingency Planning Guide for Federal Information Systems (NIST SP 800-34 Rev. 1)', 2010],
   nygard: ['Nygard', 'Release It!', 2007],
   pbs: ['Bailis et al.', 'Probabilistically Bounded Staleness for Practical Partial Quorums', 2012],
@@ -66,6 +67,13 @@ const BUSY = mumbaiRun('cp', [cut(4)], TRAFFIC);
 /** Links that, when cut, leave the leader connected only to Andheri. */
 const AROUND_LEADER = ['mahim-causeway', 'dadar-sion-rail', 'sion-panvel-bridge', 'airoli'];
 const TWO_LEADERS = mumbaiRun('cp', [cut(1.5, AROUND_LEADER), ...BOTH_PAY.slice(1)], BUG);
+/** Two payments at the same moment, of which the balance covers only one. The phones wait for a second attempt. */
+const CONTENDED = mumbaiRun('tunable', [pay(2, 'asha', 400), pay(2, 'ravi', 300)], {
+  'services.main.read': 'SERIAL',
+  'services.main.write': 'SERIAL',
+  'clients.asha.deadline': secondsToMicros(2),
+  'clients.ravi.deadline': secondsToMicros(2),
+});
 const AFTER = secondsToMicros(4);
 
 // prettier-ignore
@@ -88,6 +96,8 @@ export const ENTRIES: Readonly<Record<Term, Entry>> = {
   eventual: ['Eventual consistency', BY.vogels, { run: mumbaiRun('ap', MISSED) }],
   tunable: ['Tunable consistency; N, R, W', BY.dynamo, { lesson: 'quorum', step: 0 }],
   quorum: ['Quorum', BY.gifford, { lesson: 'lock', step: 2 }],
+  paxos: ['Paxos, conditional write, SERIAL', BY.lamport, { run: CONTENDED, panel: 'feed' }],
+  ballot: ['Ballot', BY.lamport, { run: CONTENDED, panel: 'inspector' }],
   lww: ['Last write wins (LWW)', BY.johnson, { run: mumbaiRun('ap', [...BOTH_PAY, heal(4)]) }],
   crdt: ['CRDT', BY.shapiro, { system: 'merging', try: 'together' }],
   hintedHandoff: ['Hinted handoff', BY.dynamo, { run: mumbaiRun('ap', MISSED, NO_ROUNDS), panel: 'feed' }],

@@ -6,9 +6,11 @@ import type {
   ReplyMessage,
   Request,
 } from '../../../engine/index.ts';
+import type { PaxosMessage } from '../../../engine/internal.ts';
 import type { DiagramMessageDetails, DiagramMessage } from '../../../store/jobs/diagram-store.ts';
 import { list } from '../../../i18n/format.ts';
 import { fibreName } from '../../../i18n/names.ts';
+import { ballotText } from '../../text/paxos-sentence.ts';
 import { ticketText } from '../../text/phone-text.ts';
 import { byId, endName, operationNameById, operationNamesByIds } from './text-context.ts';
 import type { OperationsById, DiagramTextContext } from './text-context.ts';
@@ -147,6 +149,16 @@ class PayloadDescriber {
       case 'merkle':
       case 'merkle-versions':
         return this.dynamo(message);
+      case 'paxos-prepare':
+      case 'paxos-promise':
+      case 'paxos-reject':
+      case 'paxos-read':
+      case 'paxos-read-reply':
+      case 'paxos-propose':
+      case 'paxos-accepted':
+      case 'paxos-commit':
+      case 'paxos-commit-ack':
+        return this.paxos(message);
     }
   }
 
@@ -166,7 +178,33 @@ class PayloadDescriber {
     return text.append({ ...this.ends, whats, first, last, term });
   }
 
-  private dynamo(message: DynamoMessage): string {
+  private paxos(message: PaxosMessage): string {
+    const { places, inside } = this.tongue;
+    const { messages: text, emptyProposal } = inside.paxos;
+    const nameOf = (replica: number) => places.nameOf(places.hostOf(this.message.to, replica));
+    const [number] = message.ballot;
+    const sent = { ...this.ends, what: this.what(message.operation), ballot: String(number) };
+    switch (message.kind) {
+      case 'paxos-reject':
+        return text[message.kind]({ ...sent, higher: ballotText(message.promised, nameOf) });
+      case 'paxos-read-reply':
+        return text[message.kind]({ ...sent, version: this.what(message.version.value.id) });
+      case 'paxos-propose':
+      case 'paxos-commit': {
+        const { version } = message.proposal;
+        const name = version ? this.what(version.value.id) : emptyProposal;
+        return text[message.kind]({ ...sent, version: name });
+      }
+      case 'paxos-prepare':
+      case 'paxos-promise':
+      case 'paxos-read':
+      case 'paxos-accepted':
+      case 'paxos-commit-ack':
+        return text[message.kind](sent);
+    }
+  }
+
+  private dynamo(message: Exclude<DynamoMessage, PaxosMessage>): string {
     const { ends, tongue: context } = this;
     const { says: text } = context.says;
     switch (message.kind) {

@@ -3,6 +3,7 @@
  * mode selector, in contrast, replays the run from the start.
  */
 import type { Mode } from '../../../engine/index.ts';
+import { serialLevelIn } from '../../../engine/internal.ts';
 import { mainServiceOf, currentMode, MODES } from '../../../store/run/main-service.ts';
 import { MODE_SWITCH_TEXT } from '../../../i18n/protocols/mode-switch.ts';
 import { loadFaultMessages } from '../../../i18n/catalogues.ts';
@@ -18,7 +19,7 @@ export function SwitchPanel() {
   const text = usePanelChunk(loadFaultMessages)?.switchNow;
   const actions = useActions();
   const now = useApp(currentMode);
-  const service = useApp((state) => mainServiceOf(state.scenario).id);
+  const { id: service, settings } = mainServiceOf(useApp((state) => state.scenario));
   if (!text) return null;
   const choose = (mode: Mode) => {
     actions.openPanel(null);
@@ -32,12 +33,15 @@ export function SwitchPanel() {
           key={mode}
           type="button"
           className="panel-row switch-to"
+          disabled={serialLevelIn(settings, mode) !== null}
           onClick={() => choose(mode)}
         >
           <ModeIcon mode={mode} />
           <span>
             <b>{text.to({ rule: rules[mode].term })}</b>
-            <small>{MODE_SWITCH_TEXT[mode][language]}</small>
+            <small>
+              {serialLevelIn(settings, mode) ? text.notSerial : MODE_SWITCH_TEXT[mode][language]}
+            </small>
           </span>
         </button>
       ))}

@@ -5,6 +5,7 @@
 import { useId } from 'react';
 import type { ReactNode } from 'react';
 import type { Micros } from '../../../engine/index.ts';
+import { isSerial } from '../../../engine/internal.ts';
 import type { ModeField } from '../../../store/run/tuning.ts';
 import { OriginNote } from './origin-note.tsx';
 import { Stepper } from './stepper.tsx';
@@ -57,31 +58,41 @@ export function AdvancedQuorumSettings({ tuner }: { readonly tuner: Tuner }) {
   const text = useTunableWords();
   const { values, agreement } = tuner.tunable;
   const idle = values.quorum === 'sloppy' && !agreement.standIns;
+  const serial = isSerial(values.write);
   return (
     <>
-      <Choice
-        tuner={tuner}
-        field="quorum"
-        label={text.stands}
-        term={text.quorumTerm}
-        value={values.quorum}
-        options={[
-          ['strict', text.strictTerm, text.strict],
-          ['sloppy', text.sloppyTerm, text.sloppy],
-        ]}
-        choose={(value) => tuner.set('quorum', value)}
-      >
-        {idle && <p className="second">{text.sloppyIdle}</p>}
-      </Choice>
-      <Choice
-        tuner={tuner}
-        field="readRepair"
-        label={text.repair}
-        term={text.repairTerm}
-        value={values.readRepair}
-        options={(['off', 'async', 'blocking'] as const).map((kind) => [kind, text.repairs[kind]])}
-        choose={(value) => tuner.set('readRepair', value)}
-      />
+      {serial ? (
+        <p className="second">{text.serial.fixed}</p>
+      ) : (
+        <>
+          <Choice
+            tuner={tuner}
+            field="quorum"
+            label={text.stands}
+            term={text.quorumTerm}
+            value={values.quorum}
+            options={[
+              ['strict', text.strictTerm, text.strict],
+              ['sloppy', text.sloppyTerm, text.sloppy],
+            ]}
+            choose={(value) => tuner.set('quorum', value)}
+          >
+            {idle && <p className="second">{text.sloppyIdle}</p>}
+          </Choice>
+          <Choice
+            tuner={tuner}
+            field="readRepair"
+            label={text.repair}
+            term={text.repairTerm}
+            value={values.readRepair}
+            options={(['off', 'async', 'blocking'] as const).map((kind) => [
+              kind,
+              text.repairs[kind],
+            ])}
+            choose={(value) => tuner.set('readRepair', value)}
+          />
+        </>
+      )}
       <AntiEntropyControl tuner={tuner} />
       <label className="choice hints">
         <input
@@ -92,17 +103,19 @@ export function AdvancedQuorumSettings({ tuner }: { readonly tuner: Tuner }) {
         <b>{text.hintsTerm}</b> <small>({text.hints})</small>
       </label>
       <OriginNote tunable={tuner.tunable} field="dynamo.hintedHandoff" />
-      <Choice
-        tuner={tuner}
-        field="dynamo.stamp"
-        label={text.stamp}
-        term={text.stampTerm}
-        value={values['dynamo.stamp']}
-        options={(['coordinator', 'client'] as const).map((kind) => [kind, text.stamps[kind]])}
-        choose={(value) => tuner.set('dynamo.stamp', value)}
-      >
-        <p className="second">{text.stampMeans[values['dynamo.stamp']]}</p>
-      </Choice>
+      {!serial && (
+        <Choice
+          tuner={tuner}
+          field="dynamo.stamp"
+          label={text.stamp}
+          term={text.stampTerm}
+          value={values['dynamo.stamp']}
+          options={(['coordinator', 'client'] as const).map((kind) => [kind, text.stamps[kind]])}
+          choose={(value) => tuner.set('dynamo.stamp', value)}
+        >
+          <p className="second">{text.stampMeans[values['dynamo.stamp']]}</p>
+        </Choice>
+      )}
       <ClientTimeoutControl tuner={tuner} />
     </>
   );

@@ -28,7 +28,7 @@ export function LevelControl({
         min={1}
         max={of}
         {...(agreement[field].where === 'anywhere' ? { after: text.of({ of }) } : {})}
-        onChange={(count) => tuner.set(field, count)}
+        onChange={(count) => tuner.setLevel(field, count)}
       />
       <div className="level-names">
         {levels.map((level) => (
@@ -37,7 +37,7 @@ export function LevelControl({
             name={name}
             level={level}
             chosen={value === level}
-            choose={() => tuner.set(field, level)}
+            choose={() => tuner.setLevel(field, level)}
           />
         ))}
       </div>

@@ -2,6 +2,7 @@
  * The quorum settings panel of the Tunable mode: N, R and W, their consequences, and the mode's other settings. A
  * change replays the same interventions up to the current time.
  */
+import { isSerial } from '../../../engine/internal.ts';
 import { isVoted } from '../../../store/run/main-service.ts';
 import type { MouseEvent } from 'react';
 import type { QuorumAnalysis } from '../../../store/run/tunable.ts';
@@ -41,7 +42,8 @@ function Tunable() {
       </Panel>
     );
   }
-  const { agreement } = tuner.tunable;
+  const { agreement, values } = tuner.tunable;
+  const serial = isSerial(values.write) ? values.write : null;
   return (
     <Panel title={text.title}>
       <div className="tunable">
@@ -58,7 +60,13 @@ function Tunable() {
         <p className="second">
           {text.fewest} {text.replays}
         </p>
-        <CounterexampleLink shares={agreement.shared > 0} />
+        {serial ? (
+          <p className="not-yet">
+            {text.serial[serial]} {text.serial.rounds}
+          </p>
+        ) : (
+          <CounterexampleLink shares={agreement.shared > 0} />
+        )}
         <WhileCut agreement={agreement} />
         <AdvancedSettings tuner={tuner} />
       </div>

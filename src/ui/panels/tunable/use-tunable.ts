@@ -3,6 +3,7 @@ import { useMemo } from 'react';
 import { useShallow } from 'zustand/shallow';
 import {
   changeOf,
+  levelChanges,
   replicaCountChanges,
   clientTimeoutChanges,
   resetOf,
@@ -15,6 +16,7 @@ import { useActions, useApp } from '../../base/context.ts';
 export interface Tuner {
   readonly tunable: Tunable;
   readonly set: <F extends ModeField>(field: F, value: ModeValues[F]) => void;
+  readonly setLevel: (field: 'read' | 'write', level: ModeValues['read']) => void;
   /** Sets the replication factor N. */
   readonly keep: (count: number) => void;
   readonly wait: (field: 'deadline' | 'retries', value: number) => void;
@@ -32,6 +34,7 @@ export function useTuner(): Tuner | null {
       tunable && {
         tunable,
         set: (field, value) => actions.tune([changeOf(tunable, field, value)], tunable.rule),
+        setLevel: (field, level) => actions.tune(levelChanges(tunable, field, level), tunable.rule),
         keep: (count) => actions.tune(replicaCountChanges(tunable, count), tunable.rule),
         wait: (field, value) => actions.tune(clientTimeoutChanges(tunable, field, value)),
         reset: () => actions.tune(resetOf(tunable)),

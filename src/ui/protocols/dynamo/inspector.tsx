@@ -10,6 +10,7 @@ import { FactTable, RowTable } from '../../base/facts.tsx';
 import type { InspectorContext } from '../inspector-context.ts';
 import { useMessages } from '../../base/context.ts';
 import type { PartsProps } from '../protocol.ts';
+import { Acceptors, Proposers } from './paxos-inspector.tsx';
 
 /** Maximum number of keys in the all-replicas table, so that differences stay easy to spot. */
 const COMPARED = 8;
@@ -19,8 +20,11 @@ const dynamoOf = (inside: ReplicaInspection | null | undefined): DynamoInspectio
 
 export function DynamoParts({ seen, inside: shown }: PartsProps) {
   const inside = dynamoOf(shown);
+  const money = useMoney();
   return (
     <>
+      {inside && <Acceptors seen={seen} inside={inside} money={money} />}
+      {inside && <Proposers seen={seen} inside={inside} />}
       {inside && <Versions seen={seen} inside={inside} />}
       {inside && <Hints seen={seen} inside={inside} />}
       <AllReplicas seen={seen} />

@@ -1,5 +1,6 @@
 /** Dynamo's content for the model card: which features are simulated, and the settings in effect. */
 import type { DynamoConfig, ServiceModel } from '../../../engine/index.ts';
+import { isSerial } from '../../../engine/internal.ts';
 import { count, duration } from '../../../i18n/format.ts';
 import type { InsideMessages } from '../../../i18n/inspector/en/index.ts';
 import type { Fact } from '../../base/facts.tsx';
@@ -32,6 +33,38 @@ function dynamoRuns(
       ...(trees ? [] : [leftOutWhen.antiEntropy]),
       ...(stamp === 'client' ? [leftOutWhen.clientClock] : []),
       ...Object.values(leftOut),
+    ],
+  };
+}
+
+/** With Paxos there is no read repair, and ballots decide the timestamps. */
+function paxosRuns({ modelCard, paxos }: InsideMessages, config: DynamoConfig): SimulatedFeatures {
+  const { follows, executed, leftOut, leftOutWhen } = modelCard.dynamo;
+  const text = paxos.modelCard;
+  const { hintedHandoff } = config;
+  const trees = config.antiEntropyInterval > 0;
+  return {
+    follows,
+    executed: [
+      executed.ring,
+      executed.coordinator[config.membersCoordinate ? 'member' : 'any'],
+      text.rounds,
+      ...(config.write === 'LOCAL_SERIAL' ? [text.local] : []),
+      text.empty,
+      text.durable,
+      text.backOff,
+      ...(hintedHandoff ? [executed.hints] : []),
+      ...(trees ? [executed.merkle] : []),
+      executed.detector,
+    ],
+    leftOut: [
+      ...(hintedHandoff ? [] : [leftOutWhen.hints]),
+      ...(trees ? [] : [leftOutWhen.antiEntropy]),
+      text.leftOut,
+      text.retries,
+      leftOut.deletes,
+      leftOut.gossip,
+      leftOut.merkle,
     ],
   };
 }
@@ -73,7 +106,12 @@ function speculative(
 }
 
 export const dynamoModel: Omit<ProtocolUi, 'Parts'> = {
-  whatRuns: ({ modelCard }, { config }) => dynamoRuns(modelCard.dynamo, config as DynamoConfig),
+  whatRuns: (words, model) => {
+    const config = model.config as DynamoConfig;
+    return isSerial(config.write)
+      ? paxosRuns(words, config)
+      : dynamoRuns(words.modelCard.dynamo, config);
+  },
   facts: dynamoFacts,
   values: ({ asShipped: { values }, modelCard }, { model, copies }, whose) => {
     const config = model.config as DynamoConfig;

@@ -59,7 +59,7 @@ function onCommit(
 ): PaxosMessage {
   if (acceptor) learn(step, key, proposal);
   else apply(step, proposal.version);
-  return { kind: 'paxos-commit-ack', operation, key, ballot, version: proposal.version.value.id };
+  return { kind: 'paxos-commit-ack', operation, key, ballot, versionId: proposal.version.value.id };
 }
 
 /** Stores a chosen version. Saving the acceptor also syncs the version, even under a periodic commit log. */

@@ -32,7 +32,7 @@ export function onPaxosMessage(step: DynamoStep, from: ReplicaId, message: Paxos
     case 'paxos-commit':
       return step.out.send(from, answerTo(step, message));
     case 'paxos-commit-ack':
-      markDelivered(step, from, message.version);
+      markDelivered(step, from, message.versionId);
       return onAnswer(step, from, message);
     case 'paxos-promise':
     case 'paxos-reject':

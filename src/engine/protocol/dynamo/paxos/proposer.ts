@@ -55,7 +55,12 @@ export function startOperation(step: DynamoStep, request: Request): void {
   if (short !== null) {
     const phase = op.f === 'read' ? 'read' : 'write';
     out.note({ kind: 'unavailable', operation: id, key, phase, ...short });
-    return out.respond(id, { outcome: 'failed', why: 'no-quorum', answeredBy: [], gathered: short });
+    return out.respond(id, {
+      outcome: 'failed',
+      why: 'no-quorum',
+      answeredBy: [],
+      gathered: short,
+    });
   }
   out.setTimer(`paxos/deadline/${id}`, config.writeTimeout, config.writeTimeout);
   const round = { name: 'back-off' } as const;
@@ -75,7 +80,10 @@ function ask(step: DynamoStep, proposer: Proposer, round: Round, request: Accept
 function prepare(step: DynamoStep, before: Proposer): void {
   const { state, config, now, out } = step;
   const { key } = before.request.op;
-  const known = higherOf(state.paxos.highest.get(key) ?? NO_BALLOT, acceptorOf(state, key).promised);
+  const known = higherOf(
+    state.paxos.highest.get(key) ?? NO_BALLOT,
+    acceptorOf(state, key).promised,
+  );
   // Injected bug: without the proposer's id, two proposers can pick the same ballot.
   const ballot = ballotAbove(known, now, config.bug === 'ballot-used-twice' ? -1 : state.self);
   // Synced before it is used, so that it is not used again after a crash, whatever the clock then shows.
@@ -102,7 +110,8 @@ function onPromised(
   const [latest] = heeded
     .flatMap(({ accepted }) => accepted ?? [])
     .toSorted((a, b) => compareBallots(b.ballot, a.ballot));
-  if (latest && isAbandoned(latest.results, header.operation)) return giveUp(step, header.operation);
+  if (latest && isAbandoned(latest.results, header.operation))
+    return giveUp(step, header.operation);
   // An empty proposal changes nothing, so there is nothing to finish.
   if (latest === undefined || !writes(latest)) return read(step, proposer, latest, null);
   const commits = promises.filter(
@@ -144,8 +153,7 @@ function onRead(
   const current = newestOf(versions, step.config);
   const isRead = request.op.f === 'read';
   const proposal = proposalFor(step, request, ballot, current, results);
-  if (recordedReply(results, request.id))
-    step.out.note({ kind: 'paxos-recognised', ...header });
+  if (recordedReply(results, request.id)) step.out.note({ kind: 'paxos-recognised', ...header });
   const empty = !writes(proposal);
   step.out.note({ kind: 'paxos-proposed', ...header, read: current.value.id, empty });
   propose(step, proposer, proposal, isRead ? { outcome: 'ok', seen: current.value } : null);
@@ -219,7 +227,7 @@ function onReject(
     proposers.set(operation, { ...proposer, round: { ...round, possible } });
     if (isQuorum(step, proposer, possible)) return;
   } else if (round.name !== 'prepare') return;
-  out.note({ kind: 'paxos-lost', ...headerOf(proposer), round: round.name, to: promised });
+  out.note({ kind: 'paxos-lost', ...headerOf(proposer), round: round.name, higher: promised });
   const waiting = { name: 'back-off' } as const;
   proposers.set(operation, { ...proposer, losses: losses + 1, round: waiting, answered: [] });
   out.setTimer(`paxos/back-off/${operation}`, ...backOffRange(step, proposer));

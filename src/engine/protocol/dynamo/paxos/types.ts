@@ -60,7 +60,7 @@ export type PaxosMessage = Header &
         readonly proposal: WritingProposal;
         readonly acceptor: boolean;
       }
-    | { readonly kind: 'paxos-commit-ack'; readonly version: VersionId }
+    | { readonly kind: 'paxos-commit-ack'; readonly versionId: VersionId }
   );
 
 export type MessageOf<Kind extends PaxosMessage['kind']> = Extract<PaxosMessage, { kind: Kind }>;

@@ -1,0 +1,79 @@
+/** Inspector sections for Paxos: what a replica has promised and accepted, and what it is proposing. */
+import type { DynamoInspection } from '../../../engine/index.ts';
+import { RowTable } from '../../base/facts.tsx';
+import { operationName } from '../../text/parts.ts';
+import { ballotText } from '../../text/paxos-sentence.ts';
+import type { InspectorContext } from '../inspector-context.ts';
+
+const ROUND_NAMES = { prepare: 'Prepare', read: 'Read', propose: 'Propose', commit: 'Commit' };
+
+interface Props {
+  readonly seen: InspectorContext;
+  readonly inside: DynamoInspection;
+}
+
+export function Acceptors({
+  seen,
+  inside: { acceptors, acceptorCount },
+  money,
+}: Props & { readonly money: (data: number | null) => string }) {
+  const { inspector, paxos } = seen.tongue.inside;
+  const text = paxos.inspector;
+  if (acceptors.length === 0) return null;
+  const rows = acceptors.map(({ key, promised, accepted, committed }) => {
+    const state = inspector.states[committed ? 'committed' : 'uncommitted'];
+    const proposal = accepted?.version ? `${money(accepted.version.data)}, ${state}` : text.empty;
+    return {
+      id: key,
+      cells: [
+        key,
+        <b key="promised">{ballotText(promised, seen.nameOf)}</b>,
+        accepted ? ballotText(accepted.ballot, seen.nameOf) : text.none,
+        accepted ? proposal : text.none,
+      ],
+    };
+  });
+  return (
+    <>
+      <h3>{text.acceptor}</h3>
+      <p className="second">{text.acceptorMeans}</p>
+      <RowTable
+        caption={text.acceptor}
+        heads={[inspector.record, text.promised, text.accepted, text.proposal]}
+        rows={rows}
+      />
+      {acceptorCount > rows.length && (
+        <p className="second">{inspector.more({ n: acceptorCount - rows.length })}</p>
+      )}
+    </>
+  );
+}
+
+export function Proposers({ seen, inside: { proposers } }: Props) {
+  const { feed, paxos } = seen.tongue.inside;
+  const text = paxos.inspector;
+  if (proposers.length === 0) return null;
+  const rows = proposers.map(({ operation, ballot, round, have, need }) => {
+    const record = seen.inspection.operations.get(operation);
+    return {
+      id: operation,
+      cells: [
+        record ? operationName(seen.tongue, record) : feed.whose.unnamed,
+        ballotText(ballot, seen.nameOf),
+        round === 'back-off'
+          ? text.backOff
+          : text.waiting({ round: ROUND_NAMES[round], have, need }),
+      ],
+    };
+  });
+  return (
+    <>
+      <h3>{text.proposer}</h3>
+      <RowTable
+        caption={text.proposer}
+        heads={[text.request, text.ballot, text.round]}
+        rows={rows}
+      />
+    </>
+  );
+}

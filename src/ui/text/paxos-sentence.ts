@@ -1,0 +1,40 @@
+import type { Ballot, PaxosNote } from '../../engine/internal.ts';
+import type { SentenceParts, TextContext } from './parts.ts';
+
+/** Formats a ballot with its proposer, e.g. "2902 (Andheri)". Under one injected bug it has no proposer. */
+export const ballotText = ([number, proposer]: Ballot, nameOf: (replica: number) => string) =>
+  proposer < 0 ? String(number) : `${number} (${nameOf(proposer)})`;
+
+/** Describes a log event that comes from a Paxos proposer. */
+export function paxosSentence(
+  { inside }: TextContext,
+  parts: SentenceParts,
+  note: PaxosNote,
+): string {
+  const { log } = inside.paxos;
+  // The ballot is the replica's own, so its number is enough.
+  const [number] = note.ballot;
+  const attempt = { place: parts.place, what: parts.what(note.operation), ballot: String(number) };
+  switch (note.kind) {
+    case 'paxos-prepared':
+      return (note.again ? log.preparedAgain : log.prepared)(attempt);
+    case 'paxos-promised':
+      return log.promised({ ...attempt, majority: parts.replicas(note.by) });
+    case 'paxos-finishing':
+      return log.finishing({ ...attempt, version: parts.version(note.version) });
+    case 'paxos-recognised':
+      return log.recognised(attempt);
+    case 'paxos-proposed': {
+      const read = parts.version(note.read);
+      return (note.empty ? log.proposedEmpty : log.proposed)({ ...attempt, read });
+    }
+    case 'paxos-chosen': {
+      const version = parts.version(note.version);
+      return log.chosen({ ...attempt, majority: parts.replicas(note.by), version });
+    }
+    case 'paxos-lost': {
+      const higher = ballotText(note.higher, (replica) => parts.replica(replica));
+      return log.lost({ ...attempt, higher });
+    }
+  }
+}

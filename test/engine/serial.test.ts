@@ -1,0 +1,100 @@
+/** The levels SERIAL and LOCAL_SERIAL in whole runs: validation, partitions and mode switches. */
+import { expect, test } from 'vitest';
+import { createSimulation, quorumAnalysisOf, resolveScenario } from '../../src/engine/index.ts';
+import type { Intervention, Run } from '../../src/engine/index.ts';
+import { checkRunReferences } from '../../src/engine/scenario/references.ts';
+import { ISLAND, ms, pay, runOf } from './runs.ts';
+
+function serialRun(
+  fields: Record<string, string | number | boolean> = {},
+  ...interventions: Intervention[]
+): Run {
+  const settings = Object.entries({ read: 'SERIAL', write: 'SERIAL', ...fields }).map(
+    ([field, value]) => ({ path: `services.main.${field}`, value }),
+  );
+  const patient = ['asha', 'ravi'].map((id) => ({
+    path: `clients.${id}.deadline`,
+    value: ms(2000),
+  }));
+  return runOf({ mode: 'tunable', settings: [...settings, ...patient], interventions });
+}
+
+function simulated(run: Run) {
+  const simulation = createSimulation(run);
+  simulation.runUntil(ms(8000));
+  return simulation;
+}
+const outcomes = (run: Run) => simulated(run).history.map(({ outcome }) => outcome);
+const switchTo = (mode: 'ap' | 'cp' | 'tunable', at: number): Intervention => ({
+  kind: 'switch',
+  at,
+  service: 'main',
+  mode,
+});
+
+test.each([
+  [{ read: 'QUORUM' }, 'serial-mixed'],
+  [{ write: 2 }, 'serial-mixed'],
+  [{ read: 'LOCAL_SERIAL' }, 'serial-mixed'],
+  [{ quorum: 'sloppy' }, 'serial-sloppy'],
+  [{ 'dynamo.age': true }, 'serial-age'],
+  [{ 'dynamo.darkAfter': ms(1000) }, 'serial-age'],
+])('SERIAL with %j is refused as %s', (fields, how) => {
+  expect(resolveScenario(serialRun(fields))).toMatchObject({ problem: { parameters: { how } } });
+});
+
+test('SERIAL with a CRDT is refused', () => {
+  const run = serialRun();
+  const { scenario } = createSimulation(run);
+  const main = {
+    ...scenario.services['main']!,
+    keys: { wallet: { kind: 'counter', join: 'merge' } },
+  } as const;
+  const resolved = resolveScenario({ ...run, scenario: { ...scenario, services: { main } } });
+  expect(resolved).toMatchObject({ problem: { parameters: { how: 'serial-merging' } } });
+});
+
+test('a mode switch into SERIAL is refused', () => {
+  const run = serialRun({}, switchTo('ap', ms(1000)), switchTo('tunable', ms(2000)));
+  const { scenario } = createSimulation(serialRun());
+  expect(checkRunReferences(run, scenario)?.problem).toMatchObject({
+    path: 'interventions.1.mode',
+    parameters: { how: 'serial-switch' },
+  });
+});
+
+test.each(['ap', 'cp'] as const)(
+  'a switch to %s at any moment of a payment takes it at most once',
+  (mode) => {
+    for (let after = 0; after <= 200; after += 20) {
+      const simulation = simulated(
+        serialRun({}, pay(ms(2000), 'asha', 100), switchTo(mode, ms(2000 + after))),
+      );
+      const balances = new Set(
+        simulation.replicas.map(({ slot }) => simulation.held(slot, 'wallet')!.data),
+      );
+      const isPaid = simulation.history[0]!.outcome === 'ok';
+      expect(isPaid ? [[500]] : [[500], [600]]).toContainEqual([...balances]);
+    }
+  },
+);
+
+test.each(['tunable', 'ap'] as const)(
+  'in mode %s only one of two simultaneous payments is made, where QUORUM makes both',
+  (mode) => {
+    const both = [pay(ms(2000), 'asha', 400), pay(ms(2000), 'ravi', 400)];
+    expect(outcomes({ ...serialRun({}, ...both), mode }).toSorted()).toEqual(['declined', 'ok']);
+    expect(outcomes(serialRun({ read: 'QUORUM', write: 'QUORUM' }, ...both))).toEqual(['ok', 'ok']);
+  },
+);
+
+test('in a partition only the majority answers, as the quorum analysis predicts', () => {
+  const cut: Intervention = { kind: 'cut', at: ms(1000), fibres: ISLAND };
+  const run = serialRun({}, cut, pay(ms(3000), 'asha', 100), pay(ms(3500), 'ravi', 100));
+  expect(outcomes(run)).toEqual(['failed', 'ok']);
+  const { cuts } = quorumAnalysisOf(createSimulation(run).scenario, 'main', 'wallet');
+  expect(cuts.find(({ id }) => id === 'island-city')!.sides).toMatchObject([
+    { copies: 2, parts: [{ powers: { read: false, write: false } }] },
+    { copies: 3, parts: [{ powers: { read: true, write: true } }] },
+  ]);
+});
