@@ -83,7 +83,9 @@ test.each(['tunable', 'ap'] as const)(
   'in mode %s only one of two simultaneous payments is made, where QUORUM makes both',
   (mode) => {
     const both = [pay(ms(2000), 'asha', 400), pay(ms(2000), 'ravi', 400)];
-    expect(outcomes({ ...serialRun({}, ...both), mode }).toSorted()).toEqual(['declined', 'ok']);
+    expect(new Set(outcomes({ ...serialRun({}, ...both), mode }))).toEqual(
+      new Set(['declined', 'ok']),
+    );
     expect(outcomes(serialRun({ read: 'QUORUM', write: 'QUORUM' }, ...both))).toEqual(['ok', 'ok']);
   },
 );

@@ -350,7 +350,7 @@ describe('LOCAL_SERIAL', () => {
   test('asks only its own region, and commits to all regions', () => {
     const nodes = serial(6, LOCAL);
     invoke(nodes, 0, pay(400));
-    expect(nodes.flights.map(({ to }) => to).toSorted()).toEqual([1, 2]);
+    expect(nodes.flights.map(({ to }) => to).toSorted((a, b) => a - b)).toEqual([1, 2]);
     deliverAll(nodes);
     expect(held(nodes)).toEqual([200, 200, 200, 200, 200, 200]);
     expect(acceptor(nodes, 3).accepted).toBeNull();

@@ -1,10 +1,10 @@
 /** Technical terms that stay in Latin script in Hindi. */
 const TERMS = `
-  anti-entropy, availability, branch, branches, injected bug, injected bugs, quorum settings, replica inspector, interventions,
+  anti-entropy, availability, ballot, branch, branches, injected bug, injected bugs, quorum settings, replica inspector, interventions,
   candidate, clock skew, commit index, distribution, majority, consistency models, election timeout, elections,
   event log, failure detector, faults, follower, heartbeat, hinted handoff, index, key, last applied,
   latency, leader, log entries, match index, max, membership, merkle root, metrics, n, network partition,
-  p50, p99, partition, pre-candidate, quorum, r, raft state, read, read repair, replica, replication,
+  p50, p99, partition, pre-candidate, proposal, quorum, r, raft state, read, read repair, replica, replication,
   space-time diagram, stale reads, term, violation, violations, w, write`
   .split(',')
   .map((term) => term.trim())

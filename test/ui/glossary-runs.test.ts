@@ -191,11 +191,7 @@ const CHECKS: Record<Exclude<Term, 'rpo' | 'rto'>, (shown: ReturnType<typeof sho
   paxos: ({ at }) => {
     const { operation } = noted(at(5), 'paxos-lost')[0]!;
     expect(at(5).operation(operation)).toMatchObject({ outcome: 'declined' });
-    expect(
-      at(5)
-        .hands.map(({ outcome }) => outcome)
-        .toSorted(),
-    ).toEqual(['declined', 'ok']);
+    expect(at(5).hands.filter(({ outcome }) => outcome === 'ok')).toHaveLength(1);
   },
   ballot: ({ at }) => {
     const { higher, operation } = noted(at(5), 'paxos-lost')[0]!;

@@ -239,7 +239,7 @@ export const hiLatn: BugMessages = {
     },
     'accepted-value-ignored': {
       name: 'Accepted value ki andekhi',
-      text: 'Promise jis accepted proposal ki khabar deta hai, Paxos ka proposer use poora nahi karta; ho sakta hai woh chuna ja chuka ho, aur uska payment overwrite ho jaata hai.',
+      text: 'Promise jis accepted proposal ki khabar deta hai, Paxos ka proposer usko poora nahi karta; ho sakta hai woh chuna ja chuka ho, aur uska payment overwrite ho jaata hai.',
     },
     'replays-positions': {
       name: 'Text ka merge index se',

@@ -107,8 +107,8 @@ export const hiLatn: GlossaryMessages = {
     ],
     ballot: [
       'Paxos mein ek koshish ka number',
-      'Paxos mein har koshish ka apna ballot hota hai, jo kisi aur koshish ka nahi hota. Replica jis ballot ko promise de chuka hai, usse chhote sab ballots reject karta hai. Haarne wale ne shayad woh value padhi ho jise jeetne wala badalne ja raha hai, isliye woh random der rukta hai aur bade ballot se phir shuru karta hai.',
-      'Do payments mein muqabla hai. Dekhiye, yeh replica kis ballot ko promise deta hai aur kise accept karta hai.',
+      'Paxos mein har koshish ka apna ballot hota hai, jo kisi aur koshish ka nahi hota. Replica jis ballot ko promise de chuka hai, usse chhote sab ballots reject karta hai. Haarne wale ne shayad woh value padhi ho jisko jeetne wala badalne ja raha hai, isliye woh random der rukta hai aur bade ballot se phir shuru karta hai.',
+      'Do payments mein muqabla hai. Dekhiye, yeh replica kis ballot ko promise deta hai aur kisko accept karta hai.',
     ],
     lww: [
       'sabse naya timestamp jeetta hai',

@@ -105,9 +105,9 @@ export const hiLatn: ProblemMessages = {
     'serial-mixed': (p) =>
       `${p.field} Paxos maangta hai, isliye ${p.with} ka level bhi wahi hona chahiye: dono SERIAL, ya dono LOCAL_SERIAL. Saadharan read ya write Paxos se hokar nahi jaata.`,
     'serial-sloppy': (p) =>
-      `${p.field} Paxos maangta hai, isliye ${p.with} "strict" hona chahiye: zaroori nahi ki do sloppy quorums overlap karein.`,
+      `${p.field} Paxos maangta hai, isliye ${p.with} "strict" hona chahiye: do sloppy quorums hamesha overlap nahi karte.`,
     'serial-merging': (p) =>
-      `${p.field} Paxos maangta hai, jo writes ko ek order mein rakhta hai, par ${p.with} mein CRDT hai, jo unhe merge karta hai. CRDT ko alag service dijiye.`,
+      `${p.field} Paxos maangta hai, jo writes ko ek order mein rakhta hai, par ${p.with} mein CRDT hai, jo unko merge karta hai. CRDT ko alag service dijiye.`,
     'serial-age': (p) =>
       `${p.field} Paxos maangta hai, jiske reads staleness nahi batate: ${p.with} hata dijiye.`,
     'serial-switch': (p) =>

@@ -100,7 +100,7 @@ export const hi: ProblemMessages = {
     'serial-mixed': (p) =>
       `${p.field} Paxos माँगता है, इसलिए ${p.with} का level भी वही होना चाहिए: दोनों SERIAL, या दोनों LOCAL_SERIAL। साधारण read या write Paxos से होकर नहीं जाता।`,
     'serial-sloppy': (p) =>
-      `${p.field} Paxos माँगता है, इसलिए ${p.with} "strict" होना चाहिए: ज़रूरी नहीं कि दो sloppy quorum overlap करें।`,
+      `${p.field} Paxos माँगता है, इसलिए ${p.with} "strict" होना चाहिए: दो sloppy quorum हमेशा overlap नहीं करते।`,
     'serial-merging': (p) =>
       `${p.field} Paxos माँगता है, जो हर write को एक क्रम में रखता है, पर ${p.with} में CRDT है, जो उन्हें merge करता है। CRDT को अलग सर्विस दीजिए।`,
     'serial-age': (p) =>

@@ -110,6 +110,8 @@ const written = (it: ValueNounsEn) => ({
       tend: (p: At) =>
         `A timer fired: ${p.place} gives part of its share to replicas that have less.`,
       hints: (p: At) => `A timer fired: ${p.place} tries hinted handoff for the hints it holds.`,
+      paxos: (p: At) =>
+        `A timer fired: ${p.place} had lost to a higher ballot, and its random wait was over.`,
       'anti-entropy': (p: At) =>
         `A timer fired: it was ${p.place}’s turn for anti-entropy with another replica.`,
       operation: (p: At) => `Timeout: coordinator ${p.place} had waited long enough for replies.`,

@@ -91,6 +91,8 @@ const written = (it: ValueNounsHi): SpaceTimeMessages => ({
         `Ek timer poora hua: ${p.place} apne hisse mein se un replicas ko deta hai jinke paas kam hai.`,
       hints: (p) =>
         `Ek timer poora hua: ${p.place} rakhe hue hints ka hinted handoff try karta hai.`,
+      paxos: (p) =>
+        `Ek timer poora hua: ${p.place} bade ballot se haara tha, aur uska random intezaar khatam hua.`,
       'anti-entropy': (p) =>
         `Ek timer poora hua: doosre replica ke saath anti-entropy ki baari ${p.place} ki thi.`,
       operation: (p) => `Timeout: coordinator ${p.place} jawabon ka kaafi intezaar kar chuka tha.`,

@@ -87,6 +87,7 @@ const written = (it: ValueNounsHi): SpaceTimeMessages => ({
       batch: (p) => `एक टाइमर पूरा हुआ: ${p.place} की घड़ी में अगले बैच का समय हो गया।`,
       tend: (p) => `एक टाइमर पूरा हुआ: ${p.place} अपने हिस्से में से उन replica को देता है जिनके पास कम है।`,
       hints: (p) => `एक टाइमर पूरा हुआ: ${p.place} रखे हुए hint के hinted handoff की कोशिश करता है।`,
+      paxos: (p) => `एक टाइमर पूरा हुआ: ${p.place} बड़े ballot से हारा था, और उसका रैंडम इंतज़ार ख़त्म हुआ।`,
       'anti-entropy': (p) =>
         `एक टाइमर पूरा हुआ: दूसरे replica के साथ anti-entropy की बारी ${p.place} की थी।`,
       operation: (p) => `Timeout: coordinator ${p.place} जवाबों का काफ़ी इंतज़ार कर चुका था।`,

@@ -43,11 +43,11 @@ export const hiLatn: TunableMessages = {
     SERIAL:
       'SERIAL linearizable hai: har read aur write Paxos se hokar jaata hai, isliye do payments kabhi ek hi balance se shuru nahi hote.',
     LOCAL_SERIAL:
-      'LOCAL_SERIAL har region mein alag Paxos chalata hai. Yeh tabhi linearizable hai jab key ko ek hi region use kare: do regions ke payments ek hi balance se shuru ho sakte hain.',
+      'LOCAL_SERIAL har region mein alag Paxos chalata hai. Yeh tabhi linearizable hai jab key ko ek hi region istemaal kare: do regions ke payments ek hi balance se shuru ho sakte hain.',
     rounds:
       'Write mein chaar round trips lagte hain aur read mein teen; doosri request se takrane par phir se shuru karna pad sakta hai. R aur W saath badalte hain.',
     fixed:
-      'Paxos hamesha strict quorum leta hai, use read repair nahi chahiye, aur uske timestamps ballots se aate hain.',
+      'Paxos hamesha strict quorum leta hai, usko read repair nahi chahiye, aur uske timestamps ballots se aate hain.',
   },
   notYet: 'Sirf overlap se linearizability nahi milti:',
   notEven: 'Agar overlap hota, tab bhi linearizability pakki nahi hoti:',

@@ -19,6 +19,7 @@ export function sentenceOf(context: TextContext, line: LogEvent): string {
   const parts = new SentenceParts(context, line);
   const { place } = parts;
   const { happening } = line;
+  if ('ballot' in happening) return paxosSentence(context, parts, happening);
   switch (happening.kind) {
     case 'became-pre-candidate':
     case 'became-candidate':
@@ -62,14 +63,6 @@ export function sentenceOf(context: TextContext, line: LogEvent): string {
     case 'suspected':
     case 'alive-again':
       return dynamoSentence(context, line, parts, happening);
-    case 'paxos-prepared':
-    case 'paxos-promised':
-    case 'paxos-finishing':
-    case 'paxos-recognised':
-    case 'paxos-proposed':
-    case 'paxos-chosen':
-    case 'paxos-lost':
-      return paxosSentence(context, parts, happening);
     case 'cut':
     case 'healed':
       return text[happening.kind]({ cables: parts.cables });

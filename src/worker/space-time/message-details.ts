@@ -9,7 +9,7 @@ import type { Lit, Payload, DiagramMessageDetails, DiagramMessage } from './mess
 /** Maximum number of causes, and of effects, that are listed. */
 const MAX_LISTED = 40;
 
-type NamedTimer = Exclude<RaftTimer | DynamoTimer, `operation/${string}`>;
+type NamedTimer = Exclude<RaftTimer | DynamoTimer, `${'operation' | 'paxos'}/${string}`>;
 /** The replicas' permanent timers. All others belong to a single operation. */
 const TIMERS: Readonly<Record<NamedTimer, true>> = {
   election: true,
@@ -56,7 +56,12 @@ export function diagramMessageDetails(
   const payload = flight.payload as Payload;
   const beginning = beginningOf(
     flight.cause,
-    [...Object.keys(TIMERS), `operation/${flight.serves}`, `operation/${flight.serves}/more`],
+    [
+      ...Object.keys(TIMERS),
+      `operation/${flight.serves}`,
+      `operation/${flight.serves}/more`,
+      `paxos/back-off/${flight.serves}`,
+    ],
     slots,
   );
   const ids = new Set([

@@ -124,8 +124,7 @@ const REPLICAS = new Set(['asked', 'by', 'answered', 'replicas', 'owner', 'peer'
 
 export function note({ kind, ...parameters }: DynamoNote): string {
   const parts = Object.entries(parameters).map(([name, part]) => {
-    if (name === 'ballot' || name === 'higher')
-      return `${name}=${ballot(part as unknown as Ballot)}`;
+    if (name === 'ballot' || name === 'higher') return `${name}=${ballot(part)}`;
     const list = [part].flat();
     const shown = list.map((item) => {
       if (OPERATIONS.has(name)) return id(Number(item));

@@ -27,6 +27,7 @@ import {
   onPaxosMessage,
   onPaxosTimer,
 } from './paxos/paxos.ts';
+import { isPaxosMessage } from './paxos/types.ts';
 import { ownRegionFirst, ringUnder } from './placement.ts';
 import { onReadRepair } from './read-repair.ts';
 import { RecentWrites } from './dedupe.ts';
@@ -195,6 +196,7 @@ function onOperationTimer(step: DynamoStep, timer: `operation/${string}`): void 
 }
 
 function onMessage(step: DynamoStep, from: ReplicaId, message: DynamoMessage): void {
+  if (isPaxosMessage(message)) return onPaxosMessage(step, from, message);
   const { state, config, out } = step;
   switch (message.kind) {
     case 'heartbeat':
@@ -233,6 +235,6 @@ function onMessage(step: DynamoStep, from: ReplicaId, message: DynamoMessage): v
     case 'merkle-versions':
       return onMerkleVersions(step, from, message);
     default:
-      return onPaxosMessage(step, from, message);
+      message satisfies never;
   }
 }

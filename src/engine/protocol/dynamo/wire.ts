@@ -23,6 +23,7 @@ function extraWords(message: DynamoMessage): number {
 }
 
 export function messageClass(message: DynamoMessage): MessageClass {
+  if (isPaxosMessage(message)) return PAXOS_CLASSES[message.kind];
   switch (message.kind) {
     case 'heartbeat':
       return 'beat';
@@ -43,7 +44,7 @@ export function messageClass(message: DynamoMessage): MessageClass {
     case 'merkle-versions':
       return 'repair';
     default:
-      return PAXOS_CLASSES[message.kind];
+      return message satisfies never;
   }
 }
 
@@ -73,6 +74,7 @@ export function carries(message: DynamoMessage): readonly VersionId[] {
 }
 
 export function serves(message: DynamoMessage): OperationId {
+  if (isPaxosMessage(message)) return message.operation;
   switch (message.kind) {
     case 'read-request':
     case 'read-reply':
@@ -93,7 +95,7 @@ export function serves(message: DynamoMessage): OperationId {
     case 'merkle-versions':
       return 0;
     default:
-      return message.operation;
+      return message satisfies never;
   }
 }
 
@@ -109,6 +111,7 @@ export function numbers(message: DynamoMessage): readonly number[] | null {
 }
 
 function versionsIn(message: DynamoMessage): readonly DynamoVersion[] {
+  if (isPaxosMessage(message)) return paxosVersionsIn(message);
   switch (message.kind) {
     case 'read-reply':
     case 'copy':
@@ -127,6 +130,6 @@ function versionsIn(message: DynamoMessage): readonly DynamoVersion[] {
     case 'merkle':
       return NO_VERSIONS;
     default:
-      return paxosVersionsIn(message);
+      return message satisfies never;
   }
 }

@@ -184,8 +184,8 @@ const repairs = (conditions: SwarmConditions): boolean => {
 /** True if all requests go through one Paxos per key. LOCAL_SERIAL runs one in each region that clients ask. */
 function hasOnePaxos({ service, scenario }: SwarmConditions): boolean {
   if (service.write !== 'LOCAL_SERIAL') return service.write === 'SERIAL';
-  const { regions, asked } = protocolSetup(service, scenario);
-  return new Set(asked().map((replica) => regions()[replica])).size <= 1;
+  const setup = protocolSetup(service, scenario);
+  return new Set(setup.asked().map((replica) => setup.regions()[replica])).size <= 1;
 }
 
 /** The offline checker's verdict on the history so far. A search that gives up does not pass. */

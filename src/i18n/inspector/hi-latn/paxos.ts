@@ -9,9 +9,9 @@ export const paxos: PaxosWords = {
     promised: (p) =>
       `Promise: majority (${p.majority}) ${p.place} se vaada karti hai ki ${p.ballot} se chhota ballot accept nahi karegi.`,
     finishing: (p) =>
-      `${p.place} ko ek proposal milta hai jo accept hua hai, par commit nahi: ${p.version}. Ho sakta hai woh chuna ja chuka ho, isliye ${p.place} pehle use poora karta hai.`,
+      `${p.place} ko ek proposal milta hai jo accept hua hai, par commit nahi: ${p.version}. Ho sakta hai woh chuna ja chuka ho, isliye ${p.place} pehle usko poora karta hai.`,
     recognised: (p) =>
-      `${p.place} dekhta hai ki is request ka faisla ho chuka hai, isliye ise dobara apply nahi karta: ${p.what}.`,
+      `${p.place} dekhta hai ki is request ka faisla ho chuka hai, isliye isko dobara apply nahi karta: ${p.what}.`,
     proposed: (p) =>
       `Read: sabse naya version hai ${p.read}. Propose: ${p.place} usi ke aadhar par ballot ${p.ballot} ka proposal bhejta hai: ${p.what}.`,
     proposedEmpty: (p) =>
