@@ -90,6 +90,24 @@ it('injecting another protocol’s bug switches the mode, and switching back hid
   expect(findBanner()).toBeNull();
 });
 
+it('injecting a bug of Paxos turns SERIAL on, and the page no longer claims linearizability', async () => {
+  const house = await renderApp({ free: true });
+  const panel = await openBugsPanel(house);
+  fireEvent.click(bugRadio(panel, says.list['ballot-used-twice'].name));
+  house.until(({ mode, rewinding }) => mode === 'tunable' && !rewinding);
+  expect(house.state().scenario.services['main']).toMatchObject({
+    read: 'SERIAL',
+    write: 'SERIAL',
+    dynamo: { bug: 'ballot-used-twice' },
+  });
+  act(() => house.theatre.app.actions.openPanel(null));
+  await screen.findByText(/quorums overlap/, {}, SOON);
+  expect(screen.queryByText('Paxos: linearizable')).toBeNull();
+  fireEvent.click(await screen.findByRole('button', { name: says.putRight }, SOON));
+  house.until(({ scenario }) => scenario.services['main']?.dynamo?.bug === undefined);
+  await screen.findByText('Paxos: linearizable', {}, SOON);
+});
+
 it('the banner reports and removes a bug in a compared system', async () => {
   const house = await renderApp({ free: true });
   const { actions, store } = house.theatre.app;

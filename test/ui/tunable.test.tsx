@@ -97,6 +97,27 @@ describe('the quorum settings panel', () => {
     expect(house.state().scenario.services['main']).toMatchObject({ write: 1, read: 'ONE' });
   });
 
+  it('sets SERIAL for reads and writes together, with a strict quorum, and leaves it together', async () => {
+    const house = await renderApp({ free: true });
+    const { actions } = house.theatre.app;
+    act(() => actions.tune([{ path: 'services.main.quorum', value: 'sloppy' }], 'tunable'));
+    house.settle();
+    act(() => actions.openPanel('tunable'));
+    const writes = within(await screen.findByRole('group', { name: 'Write quorum (W)' }, SOON));
+    const levels = () =>
+      Object.fromEntries(
+        house.state().run.settings.map(({ path, value }) => [path.split('.').at(-1), value]),
+      );
+    fireEvent.click(writes.getByRole('radio', { name: 'SERIAL' }));
+    house.settle();
+    expect(levels()).toEqual({ read: 'SERIAL', write: 'SERIAL', quorum: 'strict' });
+    expect(screen.getByRole('dialog').textContent).toContain('SERIAL is linearizable');
+    expect(screen.queryByRole('radio', { name: /Sloppy quorum/ })).toBeNull();
+    fireEvent.click(writes.getByRole('radio', { name: 'ONE' }));
+    house.settle();
+    expect(levels()).toEqual({ read: 'QUORUM', write: 'ONE', quorum: 'strict' });
+  });
+
   it('lowering N clamps the quorums to N and shows the key’s own replicas', async () => {
     const house = await renderApp({ free: true });
     const dialog = await openTunable(house);

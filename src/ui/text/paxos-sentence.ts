@@ -1,9 +1,13 @@
 import type { Ballot, PaxosNote } from '../../engine/internal.ts';
 import type { SentenceParts, TextContext } from './parts.ts';
 
-/** Formats a ballot with its proposer, e.g. "2902 (Andheri)". Under one injected bug it has no proposer. */
-export const ballotText = ([number, proposer]: Ballot, nameOf: (replica: number) => string) =>
-  proposer < 0 ? String(number) : `${number} (${nameOf(proposer)})`;
+/** Formats a ballot as a decimal that sorts like it, e.g. "2902.04" for the fourth replica's. */
+export const ballotNumber = ([number, proposer]: Ballot): string =>
+  `${number}.${String(proposer + 1).padStart(2, '0')}`;
+
+/** Formats a ballot with its proposer, e.g. "2902.04 (Andheri)". Under one injected bug it has no proposer. */
+export const ballotText = (ballot: Ballot, nameOf: (replica: number) => string): string =>
+  ballot[1] < 0 ? ballotNumber(ballot) : `${ballotNumber(ballot)} (${nameOf(ballot[1])})`;
 
 /** Describes a log event that comes from a Paxos proposer. */
 export function paxosSentence(
@@ -12,9 +16,8 @@ export function paxosSentence(
   note: PaxosNote,
 ): string {
   const { log } = inside.paxos;
-  // The ballot is the replica's own, so its number is enough.
-  const [number] = note.ballot;
-  const attempt = { place: parts.place, what: parts.what(note.operation), ballot: String(number) };
+  const ballot = ballotNumber(note.ballot);
+  const attempt = { place: parts.place, what: parts.what(note.operation), ballot };
   switch (note.kind) {
     case 'paxos-prepared':
       return (note.again ? log.preparedAgain : log.prepared)(attempt);

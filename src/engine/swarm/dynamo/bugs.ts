@@ -145,7 +145,7 @@ export const DYNAMO_BUG_CASES: readonly Bug[] = [
     weather: { ...CALM, crash: 60, block: 3 },
     downtime: SECOND / 1000,
     pace: SECOND / 10,
-    gap: SECOND / 6,
+    gap: SECOND / 5,
     places: 3,
     dynamo: { n: 3 },
     disk: 0,

@@ -55,7 +55,7 @@ export const paxos = {
   inspector: {
     acceptor: 'Paxos: ballots promised and accepted',
     acceptorMeans:
-      'A ballot numbers one attempt; the higher one wins. This replica rejects any ballot below the one it has promised, and that proposer must start again.',
+      'A ballot numbers one attempt: its proposer’s clock in ms, a dot, and the proposer’s number. The higher one wins. This replica rejects any ballot below the one it has promised, and that proposer must start again.',
     promised: 'Promised',
     accepted: 'Accepted',
     proposal: 'Proposal',

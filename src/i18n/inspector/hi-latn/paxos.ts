@@ -42,7 +42,7 @@ export const paxos: PaxosWords = {
   inspector: {
     acceptor: 'Paxos: promise aur accept kiye hue ballots',
     acceptorMeans:
-      'Ballot ek koshish ka number hai; bada ballot jeetta hai. Yeh replica jis ballot ko promise de chuka hai, usse chhota har ballot reject karta hai, aur us proposer ko phir se shuru karna padta hai.',
+      'Ballot ek koshish ka number hai: proposer ki ghadi (ms mein), phir dot, phir proposer ka number. Bada ballot jeetta hai. Yeh replica jis ballot ko promise de chuka hai, usse chhota har ballot reject karta hai, aur us proposer ko phir se shuru karna padta hai.',
     promised: 'Promise diya',
     accepted: 'Accept kiya',
     proposal: 'Proposal',

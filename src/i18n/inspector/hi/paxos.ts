@@ -41,7 +41,7 @@ export const paxos: PaxosWords = {
   inspector: {
     acceptor: 'Paxos: promise और accept किए हुए ballot',
     acceptorMeans:
-      'Ballot एक कोशिश का नंबर है; बड़ा ballot जीतता है। यह replica जिस ballot को promise दे चुका है, उससे छोटा हर ballot reject करता है, और उस proposer को फिर से शुरू करना पड़ता है।',
+      'Ballot एक कोशिश का नंबर है: proposer की घड़ी (ms में), फिर बिंदु, फिर proposer का नंबर। बड़ा ballot जीतता है। यह replica जिस ballot को promise दे चुका है, उससे छोटा हर ballot reject करता है, और उस proposer को फिर से शुरू करना पड़ता है।',
     promised: 'Promise दिया',
     accepted: 'Accept किया',
     proposal: 'Proposal',

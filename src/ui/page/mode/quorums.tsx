@@ -1,15 +1,20 @@
 /** Inline controls for N, R and W, with whether reads are guaranteed to see the latest write. */
 import { isSerial } from '../../../engine/internal.ts';
+import { enabledBugs } from '../../../store/run/fault-status.ts';
 import type { Tunable } from '../../../store/run/tunable.ts';
 import type { Messages } from '../../../i18n/en.ts';
-import { useActions, useMessages } from '../../base/context.ts';
+import { useActions, useApp, useMessages } from '../../base/context.ts';
 import { useTuner } from '../../panels/tunable/use-tunable.ts';
 import { GradeMark } from '../dashboard/grade-mark.tsx';
 
 /** Sloppy quorums and region-local levels can fail to overlap even though R + W > N. */
-function overlapOf({ tunable: messages }: Messages, { agreement, values }: Tunable) {
+function overlapOf(
+  { tunable: messages }: Messages,
+  { agreement, values }: Tunable,
+  hasBug: boolean,
+) {
   const { shared, standIns, read, write, copies } = agreement;
-  if (isSerial(values.write))
+  if (isSerial(values.write) && !hasBug)
     return shared > 0
       ? ({ grade: 'good', text: messages.paxos } as const)
       : ({ grade: 'partial', text: messages.localPaxos } as const);
@@ -26,13 +31,14 @@ export function Quorums() {
   const words = useMessages();
   const { openPanel } = useActions();
   const tuner = useTuner();
+  const hasBug = useApp(({ scenario }) => enabledBugs(scenario).length > 0);
   if (!tuner) return null;
   const { tunable: messages } = words;
   const { agreement, values, levels } = tuner.tunable;
   const { kept: replication, copies } = agreement;
   // If the replication factor is per region, N changes in steps of one replica per region.
   const step = copies.length / replication.count;
-  const { grade, text } = overlapOf(words, tuner.tunable);
+  const { grade, text } = overlapOf(words, tuner.tunable, hasBug);
   return (
     <>
       <Choice
@@ -86,7 +92,11 @@ function Choice(props: {
     <label title={means}>
       <b>{letter}</b>
       <span className="sr-only">: {means}</span>
-      <select value={value} onChange={({ target }) => props.choose(all[target.selectedIndex]!)}>
+      <select
+        data-digit={String(value).length === 1}
+        value={value}
+        onChange={({ target }) => props.choose(all[target.selectedIndex]!)}
+      >
         {all.map((each) => (
           <option key={each}>{each}</option>
         ))}

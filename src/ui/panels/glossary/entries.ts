@@ -67,12 +67,10 @@ const BUSY = mumbaiRun('cp', [cut(4)], TRAFFIC);
 /** Links that, when cut, leave the leader connected only to Andheri. */
 const AROUND_LEADER = ['mahim-causeway', 'dadar-sion-rail', 'sion-panvel-bridge', 'airoli'];
 const TWO_LEADERS = mumbaiRun('cp', [cut(1.5, AROUND_LEADER), ...BOTH_PAY.slice(1)], BUG);
-/** Two payments at the same moment, of which the balance covers only one. The phones wait for a second attempt. */
+/** Two payments at the same moment, of which the balance covers only one. */
 const CONTENDED = mumbaiRun('tunable', [pay(2, 'asha', 400), pay(2, 'ravi', 300)], {
   'services.main.read': 'SERIAL',
   'services.main.write': 'SERIAL',
-  'clients.asha.deadline': secondsToMicros(2),
-  'clients.ravi.deadline': secondsToMicros(2),
 });
 const AFTER = secondsToMicros(4);
 

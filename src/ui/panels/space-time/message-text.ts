@@ -10,7 +10,7 @@ import type { PaxosMessage } from '../../../engine/internal.ts';
 import type { DiagramMessageDetails, DiagramMessage } from '../../../store/jobs/diagram-store.ts';
 import { list } from '../../../i18n/format.ts';
 import { fibreName } from '../../../i18n/names.ts';
-import { ballotText } from '../../text/paxos-sentence.ts';
+import { ballotNumber, ballotText } from '../../text/paxos-sentence.ts';
 import { ticketText } from '../../text/phone-text.ts';
 import { byId, endName, operationNameById, operationNamesByIds } from './text-context.ts';
 import type { OperationsById, DiagramTextContext } from './text-context.ts';
@@ -182,8 +182,8 @@ class PayloadDescriber {
     const { places, inside } = this.tongue;
     const { messages: text, emptyProposal } = inside.paxos;
     const nameOf = (replica: number) => places.nameOf(places.hostOf(this.message.to, replica));
-    const [number] = message.ballot;
-    const sent = { ...this.ends, what: this.what(message.operation), ballot: String(number) };
+    const ballot = ballotNumber(message.ballot);
+    const sent = { ...this.ends, what: this.what(message.operation), ballot };
     switch (message.kind) {
       case 'paxos-reject':
         return text[message.kind]({ ...sent, higher: ballotText(message.promised, nameOf) });

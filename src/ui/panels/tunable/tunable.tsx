@@ -51,7 +51,7 @@ function Tunable() {
         <ReplicationFactorControl tuner={tuner} />
         <QuorumReplicaTiles copies={agreement.copies} />
         <p className="panel-lead" aria-live="polite">
-          {quorumOverlapText(text, agreement)}
+          {serial ? text.serial[serial] : quorumOverlapText(text, agreement)}
         </p>
         <div className="levels">
           <LevelControl tuner={tuner} field="write" />
@@ -61,9 +61,7 @@ function Tunable() {
           {text.fewest} {text.replays}
         </p>
         {serial ? (
-          <p className="not-yet">
-            {text.serial[serial]} {text.serial.rounds}
-          </p>
+          <p className="not-yet">{text.serial.rounds}</p>
         ) : (
           <CounterexampleLink shares={agreement.shared > 0} />
         )}

@@ -2,7 +2,7 @@
 import type { DynamoInspection } from '../../../engine/index.ts';
 import { RowTable } from '../../base/facts.tsx';
 import { operationName } from '../../text/parts.ts';
-import { ballotText } from '../../text/paxos-sentence.ts';
+import { ballotNumber, ballotText } from '../../text/paxos-sentence.ts';
 import type { InspectorContext } from '../inspector-context.ts';
 
 const ROUND_NAMES = { prepare: 'Prepare', read: 'Read', propose: 'Propose', commit: 'Commit' };
@@ -59,7 +59,7 @@ export function Proposers({ seen, inside: { proposers } }: Props) {
       id: operation,
       cells: [
         record ? operationName(seen.tongue, record) : feed.whose.unnamed,
-        ballotText(ballot, seen.nameOf),
+        ballotNumber(ballot),
         round === 'back-off'
           ? text.backOff
           : text.waiting({ round: ROUND_NAMES[round], have, need }),
