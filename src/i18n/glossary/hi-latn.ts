@@ -102,7 +102,7 @@ export const hiLatn: GlossaryMessages = {
     ],
     paxos: [
       'har write par majority ki sehmati',
-      'Ek consensus protocol. Cassandra SERIAL level par conditional write (lightweight transaction) ke liye ise har key par chalata hai. Coordinator majority se promise leta hai (Prepare), value padhta hai (Read), nayi value accept karwata hai (Propose) aur use store karwata hai (Commit). Do payments ek hi balance se shuru nahi ho sakte. Keemat hai chaar round trips, aur majority ke bina jawab nahi milta. LOCAL_SERIAL sirf ek region ke andar bachata hai.',
+      'Ek consensus protocol. Cassandra SERIAL level par conditional write (lightweight transaction) ke liye isko har key par chalata hai. Coordinator majority se promise leta hai (Prepare), value padhta hai (Read), nayi value accept karwata hai (Propose) aur usko store karwata hai (Commit). Do payments ek hi balance se shuru nahi ho sakte. Keemat hai chaar round trips, aur majority ke bina jawab nahi milta. LOCAL_SERIAL sirf ek region ke andar bachata hai.',
       'Asha aur Ravi ek hi pal mein pay karte hain. Ek payment haarta hai, phir koshish karta hai, naya balance padhta hai aur decline hota hai.',
     ],
     ballot: [

@@ -1,3 +1,4 @@
+import type { Happening } from '../../engine/index.ts';
 import type { Ballot, PaxosNote } from '../../engine/internal.ts';
 import type { SentenceParts, TextContext } from './parts.ts';
 
@@ -8,6 +9,9 @@ export const ballotNumber = ([number, proposer]: Ballot): string =>
 /** Formats a ballot with its proposer, e.g. "2902.04 (Andheri)". Under one injected bug it has no proposer. */
 export const ballotText = (ballot: Ballot, nameOf: (replica: number) => string): string =>
   ballot[1] < 0 ? ballotNumber(ballot) : `${ballotNumber(ballot)} (${nameOf(ballot[1])})`;
+
+export const isPaxosNote = (event: Happening): event is PaxosNote =>
+  event.kind.startsWith('paxos-');
 
 /** Describes a log event that comes from a Paxos proposer. */
 export function paxosSentence(

@@ -9,7 +9,7 @@ import { callSentence } from './call-sentence.ts';
 import { dynamoSentence } from './dynamo-sentence.ts';
 import { SentenceParts, nameOfClient } from './parts.ts';
 import type { HappeningOfKind, TextContext } from './parts.ts';
-import { paxosSentence } from './paxos-sentence.ts';
+import { isPaxosNote, paxosSentence } from './paxos-sentence.ts';
 import { raftSentence } from './raft-sentence.ts';
 import { touchedSentence } from './touched.ts';
 
@@ -19,7 +19,7 @@ export function sentenceOf(context: TextContext, line: LogEvent): string {
   const parts = new SentenceParts(context, line);
   const { place } = parts;
   const { happening } = line;
-  if ('ballot' in happening) return paxosSentence(context, parts, happening);
+  if (isPaxosNote(happening)) return paxosSentence(context, parts, happening);
   switch (happening.kind) {
     case 'became-pre-candidate':
     case 'became-candidate':
