@@ -42,9 +42,9 @@ export {
 export type { OtherRuns } from './reading/evaluate.ts';
 export type { NamedReading, Reading, Result } from './reading/types.ts';
 export { PLACEHOLDER, loadText, readingsIn, textIn } from './systems/text.ts';
-export type { SystemText } from './systems/text.ts';
+export type { Language, SystemText } from './systems/text.ts';
 export { bankOf } from './datatypes/record.ts';
-export { parentOperation } from './model.ts';
+export { SECOND, parentOperation } from './model.ts';
 export { isSameRunPart } from './scenario/same.ts';
 export { KINDS } from './datatypes/index.ts';
 export { isSerial } from './validation/level.ts';
@@ -54,3 +54,4 @@ export { recordedEventsOf } from './history/recorded-events.ts';
 export type { PaxosNote } from './protocol/dynamo/notes.ts';
 export type { Ballot } from './protocol/dynamo/paxos/ballot.ts';
 export type { PaxosMessage } from './protocol/dynamo/paxos/types.ts';
+export { isServed } from './measure/availability.ts';

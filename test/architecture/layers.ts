@@ -26,6 +26,7 @@ const UI = [
   'i18n/',
   'render/',
   'store/',
+  'worker/shared/',
   'ui/*.css',
   'react',
   'react-dom',
@@ -95,9 +96,11 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
   'render/': ['atlas/', 'd3', 'topojson-client'],
   ...ordered(
     'worker',
-    ['base', 'run', 'check', 'batch', 'space-time'],
+    ['base', 'shared', 'run', 'check', 'batch', 'space-time'],
     [...ENGINE, 'history-io/', 'scenario-io/'],
   ),
+  // The main thread's client never imports the code that runs in the worker.
+  'worker/client/': [...ENGINE, 'worker/base/', 'worker/shared/'],
   ...ordered(
     'store',
     ['state', 'run', 'opening', 'compare', 'persistence', 'jobs', 'lesson', 'editor', 'app'],
@@ -117,6 +120,7 @@ export const LAYERS: Readonly<Record<string, readonly string[]>> = {
     'cli/*.ts',
     'engine/kernel/',
     'engine/history/',
+    'worker/shared/',
     'worker/run/',
     '../test/',
     'playwright',

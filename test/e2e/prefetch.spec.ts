@@ -1,6 +1,6 @@
 /** Checks that a real worker prefetches the other mode of a busy run, with the same hash as in Node. */
 import { en } from '../../src/i18n/en.ts';
-import type { ToWorker } from '../../src/worker/run/messages.ts';
+import type { ToWorker } from '../../src/worker/shared/messages.ts';
 import { expectHash, openRun, replayed, runOf } from './run-by-link.ts';
 import { expect, test } from './steps/test.ts';
 
@@ -13,12 +13,15 @@ test('switching to a prefetched mode and back reuses each mode’s worker @prove
 }) => {
   await page.addInitScript(() => {
     Object.defineProperty(navigator, 'hardwareConcurrency', { value: 2 });
-    /** The modes loaded by each worker. The standby worker is ignored: its run has no positive id. */
+    /** The modes loaded by each worker. */
     const hosted = new Map<Worker, Set<string>>();
     window.Worker = class extends Worker {
       override postMessage(message: ToWorker, transfer?: object): void {
-        if (message.type === 'load' && message.runId > 0) {
-          hosted.set(this, (hosted.get(this) ?? new Set<string>()).add(message.tape.run.mode!));
+        if (message.type === 'load') {
+          hosted.set(
+            this,
+            (hosted.get(this) ?? new Set<string>()).add(message.checkpoint.run.mode!),
+          );
           const modes = [...hosted.values()].map((all) => [...all].join('+'));
           document.documentElement.dataset['hosted'] = modes.join(' ');
         }

@@ -1,14 +1,14 @@
-/** Long runs share data instead of duplicating it, and spare workers close as the history grows. */
+/** Long runs share data instead of duplicating it. */
 import { expect, test } from 'vitest';
 import { createSimulation } from '../../src/engine/index.ts';
 import type { Simulation } from '../../src/engine/index.ts';
-import { EngineClient } from '../../src/worker/run/client.ts';
-import type { EngineListener } from '../../src/worker/run/listener.ts';
+import { EngineClient } from '../../src/worker/client/client.ts';
+import type { EngineListener } from '../../src/worker/client/listener.ts';
 import { Keyframes } from '../../src/worker/run/keyframes.ts';
-import type { OpenChannel } from '../../src/worker/run/channel.ts';
-import { NUMBERS } from '../../src/worker/run/packed.ts';
+import type { OpenChannel } from '../../src/worker/client/channel.ts';
+import { NUMBERS } from '../../src/worker/shared/packed.ts';
 import { RunHost } from '../../src/worker/run/run-host.ts';
-import { SliceReceiver, SliceSender } from '../../src/worker/run/slice-delta.ts';
+import { SliceReceiver, SliceSender } from '../../src/worker/shared/slice-delta.ts';
 import { takeSlice } from '../../src/worker/run/slice.ts';
 import { ISLAND, ms, runOf } from '../engine/runs.ts';
 import { checkpointAt } from './opening-run.ts';
@@ -76,7 +76,7 @@ test.runIf(process.env['PROVE'])(
     });
     const END = ms(16_000);
     for (let time = 0; time < END; time += ms(200)) {
-      host.follow(time + ms(400), Infinity);
+      host.approach(time + ms(400), Infinity);
       host.frame(time, Infinity);
     }
     now += 1000;
@@ -99,11 +99,11 @@ test('the longer the history, the fewer keyframes are kept', () => {
 
 test('the worker timeout grows with the size of the history', () => {
   const hearers: Parameters<OpenChannel>[0][] = [];
-  const openLine: OpenChannel = (hear) => {
+  const openChannel: OpenChannel = (hear) => {
     hearers.push(hear);
     return { post: () => undefined, close: () => undefined };
   };
-  const client = new EngineClient(openLine, DEAF);
+  const client = new EngineClient(openChannel, DEAF);
   client.load(checkpointAt(RUN));
   hearers[0]?.({
     type: 'reached',
@@ -115,26 +115,4 @@ test('the worker timeout grows with the size of the history', () => {
   expect(hearers).toHaveLength(1);
   client.watch(10_000);
   expect(hearers).toHaveLength(2);
-});
-
-test('the standby worker is closed once the history is too large to hold twice', () => {
-  const lines: { readonly hear: Parameters<OpenChannel>[0]; closed: boolean }[] = [];
-  const openLine: OpenChannel = (hear) => {
-    const line = { hear, closed: false };
-    lines.push(line);
-    return { post: () => undefined, close: () => void (line.closed = true) };
-  };
-  const client = new EngineClient(openLine, DEAF, true);
-  client.load(checkpointAt(RUN));
-  const openAt = (operations: number): number => {
-    lines[0]?.hear({
-      type: 'reached',
-      runId: 1,
-      time: 0,
-      cost: { ms: 5000, operations, until: 0 },
-    });
-    client.watch(16);
-    return lines.filter(({ closed }) => !closed).length;
-  };
-  expect([30_000, 40_000, 50_000].map(openAt)).toEqual([2, 1, 1]);
 });

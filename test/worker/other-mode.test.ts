@@ -8,7 +8,7 @@ import { withFocus, focusOptions } from '../../src/store/run/focus.ts';
 import { currentMode } from '../../src/store/run/main-service.ts';
 import { switched } from '../../src/store/run/tuning.ts';
 import type { Metrics, State } from '../../src/store/state/state.ts';
-import { measureMetrics, metricsOf } from '../../src/worker/run/metrics.ts';
+import { measureMetrics, metricsOf } from '../../src/worker/shared/metrics.ts';
 import { ms, runOf } from '../engine/runs.ts';
 import { openAppHarness } from './app-harness.ts';
 import type { AppHarness, AppHarnessOptions } from './app-harness.ts';
@@ -186,9 +186,9 @@ describe('the other mode’s dashed series', () => {
 
   test('retries after its code fails to download', async () => {
     let isOnline = false;
-    const fetchJudged = () =>
+    const loadFullEngine = () =>
       isOnline ? Promise.resolve(createSimulation) : Promise.reject(new Error('offline'));
-    const harness = open({ run: runOf({ scenario: 'mumbai' }) }, { fetchJudged });
+    const harness = open({ run: runOf({ scenario: 'mumbai' }) }, { loadFullEngine });
     const pass = async (seconds: number): Promise<void> => {
       for (let i = 0; i < 10 * seconds; i++) await Promise.resolve(harness.frame(100));
     };

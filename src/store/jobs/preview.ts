@@ -5,11 +5,11 @@
 import type { Micros } from '../../engine/index.ts';
 import { runOf } from '../../engine/internal.ts';
 import type { SystemRecord } from '../../engine/internal.ts';
-import { EngineClient } from '../../worker/run/client.ts';
-import { openWorker } from '../../worker/run/channel.ts';
-import type { OpenChannel } from '../../worker/run/channel.ts';
-import type { Frame } from '../../worker/run/frame.ts';
-import type { RunSummary } from '../../worker/run/slice-types.ts';
+import { EngineClient } from '../../worker/client/client.ts';
+import { openWorker } from '../../worker/client/channel.ts';
+import type { OpenChannel } from '../../worker/client/channel.ts';
+import type { Frame } from '../../worker/shared/frame.ts';
+import type { RunSummary } from '../../worker/shared/slice-types.ts';
 import { OPENING_SEED } from '../run/first-run.ts';
 
 export type Previewed = Pick<RunSummary, 'cuts' | 'groups' | 'flows'> &
@@ -27,7 +27,7 @@ export function preview(
   system: SystemRecord,
   still: boolean,
   show: (now: Previewed) => void,
-  openLine: OpenChannel = openWorker,
+  openChannel: OpenChannel = openWorker,
 ): () => void {
   const run = runOf(system, system.preview ?? {}, OPENING_SEED);
   const broken = typeof run.scenario === 'string' ? undefined : run.scenario.timeline[0]?.at;
@@ -41,7 +41,7 @@ export function preview(
     client.close();
   };
   const nothing = (): void => undefined;
-  const client = new EngineClient(openLine, {
+  const client = new EngineClient(openChannel, {
     onLoaded: nothing,
     onSlice: (now) => {
       slice = now;
@@ -53,7 +53,7 @@ export function preview(
     },
     onFeed: nothing,
     onInside: nothing,
-    onActed: nothing,
+    onIntervened: nothing,
     onReached: nothing,
     onFound: nothing,
     onReplaced: nothing,

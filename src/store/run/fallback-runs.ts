@@ -1,5 +1,5 @@
 /** Runs to fall back to if the current one crashes. Each is tried once, and a fresh run comes last. */
-import type { RunCheckpoint } from '../../worker/run/messages.ts';
+import type { RunCheckpoint } from '../../worker/shared/messages.ts';
 
 export class FallbackRuns {
   /** Checkpoints from before the last load and before the last intervention. */
@@ -20,12 +20,12 @@ export class FallbackRuns {
     this.tapes = [...this.tapes.slice(0, 1), before];
   }
 
-  next(): { readonly tape: RunCheckpoint; readonly isFresh: boolean } | null {
-    const tape = this.tapes.at(-1);
+  next(): { readonly checkpoint: RunCheckpoint; readonly isFresh: boolean } | null {
+    const checkpoint = this.tapes.at(-1);
     this.tapes = this.tapes.slice(0, -1);
-    if (tape) return { tape, isFresh: false };
+    if (checkpoint) return { checkpoint, isFresh: false };
     const { fresh } = this;
     this.fresh = null;
-    return fresh && { tape: fresh, isFresh: true };
+    return fresh && { checkpoint: fresh, isFresh: true };
   }
 }

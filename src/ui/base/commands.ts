@@ -3,8 +3,8 @@ import type { StoreApi } from 'zustand/vanilla';
 import type { App } from '../../store/state/app.ts';
 import { PANELS } from '../../store/state/panels.ts';
 import type { Panel } from '../../store/state/state.ts';
-import { oneWayCutBlock } from '../../store/run/groups.ts';
-import { MODES, currentMode } from '../../store/run/main-service.ts';
+import { oneWayCutBlock, MODES } from '../../engine/index.ts';
+import { currentMode } from '../../store/run/main-service.ts';
 import { MIDDLE, WHOLE, isWholeMap, panned, zoomedView } from '../../render/view.ts';
 import type { MapViewTransform } from '../../render/view.ts';
 import type { PanelMessages } from '../../i18n/panels/en.ts';
@@ -58,7 +58,7 @@ const cuts =
   ({ app: { store, actions } }) => {
     const { scenario } = store.getState();
     const cut = scenario.cuts[index];
-    if (cut?.oneWay) actions.hand(oneWayCutBlock(scenario, cut));
+    if (cut?.oneWay) actions.intervene(oneWayCutBlock(scenario, cut));
     else if (cut) actions.cut(cut.fibres, cut.where);
     return cut !== undefined;
   };
@@ -77,7 +77,7 @@ const pays =
 const steps =
   (direction: 1 | -1): KeyHandler =>
   ({ app: { actions } }) =>
-    actions.travel({ kind: 'step', by: 'decision', direction });
+    actions.requestTimeline({ kind: 'step', by: 'decision', direction });
 
 function nextMode({ app: { store, actions } }: KeyContext): void {
   const state = store.getState();

@@ -1,4 +1,5 @@
 /** Derives the run summary, which feeds the panels, phones and chips, from a simulation. */
+import { SECOND } from '../../engine/internal.ts';
 import type {
   ClientId,
   ClientSettings,
@@ -10,13 +11,13 @@ import type {
   Value,
 } from '../../engine/index.ts';
 import { asOf, skippedIn } from '../../engine/index.ts';
-import { groupsIn, mainService } from './groups.ts';
+import { groupsIn, mainService } from '../shared/groups.ts';
 import { holdingsOf } from './holdings.ts';
-import { isAbout, phoneKeyOf, focusOf, measuredPart } from './focus.ts';
-import type { Focus } from './focus.ts';
-import { shownPeriods } from './metrics.ts';
-import type { Phone, RunSummary } from './slice-types.ts';
-import { soldOf } from './sold.ts';
+import { isAbout, phoneKeyOf, focusOf, measuredPart } from '../shared/focus.ts';
+import type { Focus } from '../shared/focus.ts';
+import { shownPeriods } from '../shared/metrics.ts';
+import type { Phone, RunSummary } from '../shared/slice-types.ts';
+import { soldOf } from '../shared/sold.ts';
 import { outOfDate } from './out-of-date.ts';
 import { refusingIn } from './refusing.ts';
 
@@ -76,8 +77,6 @@ function signsOf(simulation: Simulation, { key }: Focus): RunSummary['signs'] {
   });
   return signs.some((shown) => shown !== null) ? signs : null;
 }
-
-const SECOND = 1_000_000;
 
 /** Returns what a read at each replica would show. Ages are rounded to seconds, so that heartbeats cause no update. */
 function looksOf(

@@ -3,11 +3,11 @@ import { createElement, useId } from 'react';
 import type { ComponentType } from 'react';
 import type { Mode } from '../../../engine/index.ts';
 import { focusOptions } from '../../../store/run/focus.ts';
+import { MODES } from '../../../engine/index.ts';
 import {
   OPENING_SECOND_MODE,
   hasNumbers,
   isTuned,
-  MODES,
   currentMode,
 } from '../../../store/run/main-service.ts';
 import type { State } from '../../../store/state/state.ts';
@@ -26,7 +26,7 @@ const loadChoiceRow = async () => (await import('./choice-row.tsx')).ChoiceRow;
 
 /** A system has a choice row of its own making; any other run has the three modes. */
 export function ModeRow() {
-  const opening = useApp((state) => state.beat !== null);
+  const opening = useApp((state) => state.openingStep !== null);
   const record = useShell().system?.record;
   const ChoiceRow = useLazy(record ? loadChoiceRow : null);
   if (record && ChoiceRow) return createElement(ChoiceRow, { record });

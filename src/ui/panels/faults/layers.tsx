@@ -16,7 +16,7 @@ import { linkActions, clientMoveActions, replicaActions } from './tap-actions.ts
 import { faultTextContext } from '../../text/fault-text-context.ts';
 import { hostsNow } from './use-fault-panel-context.ts';
 
-export interface FaultLayers extends MapLayers {
+interface FaultLayers extends MapLayers {
   /** The host's faults, for its accessible label; '' if there are none. */
   readonly ofSign: (host: string) => string;
   readonly ofCable: (fibre: string) => string;
@@ -48,7 +48,7 @@ export function faultMapLayers(props: {
   const { slice, scenario } = state;
   const context = faultTextContext(words, text, scenario);
   const hosts = hostsNow(context, slice, props.replicas);
-  const intervene = app.actions.hand;
+  const intervene = app.actions.intervene;
   const tapping = { tongue: context, slice, hosts, act: intervene, aim: props.onAim };
   return {
     onCables: (layout) => <CableMarks layout={layout} tongue={context} slice={slice} />,

@@ -1,5 +1,5 @@
 /** Draws faults on the map: degraded links, blocked or held directions, and tags with the amounts. */
-import { oneWayCutBlock } from '../../../store/run/groups.ts';
+import { oneWayCutBlock } from '../../../engine/index.ts';
 import type { RunSummary } from '../../../store/state/state.ts';
 import type { CableCurve } from '../../../render/cable-curve.ts';
 import { pathOf } from '../../../render/geometry.ts';
@@ -25,10 +25,10 @@ interface MarksProps {
   readonly slice: RunSummary;
 }
 
-export const tagSize = ({ unit }: MapLayout): number => Math.max(12, 0.78 * unit);
+const tagSize = ({ unit }: MapLayout): number => Math.max(12, 0.78 * unit);
 
 /** A small one-line label on the map. */
-export function FaultTag({ rect, text, size }: { rect: Rect; text: string; size: number }) {
+function FaultTag({ rect, text, size }: { rect: Rect; text: string; size: number }) {
   return (
     <g className="map-tag">
       <rect {...rect} rx={3} />

@@ -1,45 +1,34 @@
 /**
- * The page's client for the engine worker. It holds the run's checkpoint (`tape`) and requests one frame at a
+ * The page's client for the engine worker. It holds the run's checkpoint and requests one frame at a
  * time. If the worker dies or is silent for two seconds of visible time, it starts another from the checkpoint.
  */
 import type { Micros, Run, Scenario } from '../../engine/index.ts';
-import type { Branch } from './slice-types.ts';
-import { AHEAD } from './advance.ts';
-import { FeedReceiver } from './feed-delta.ts';
-import { decodeFrame } from './frame.ts';
+import type { Branch } from '../shared/slice-types.ts';
+import { AHEAD } from '../shared/messages.ts';
+import { FeedReceiver } from '../shared/feed-delta.ts';
+import { decodeFrame } from '../shared/frame.ts';
 import type { EngineListener } from './listener.ts';
 import type { WorkerChannel, OpenChannel } from './channel.ts';
-import { withFocus } from './focus.ts';
+import { withFocus } from '../shared/focus.ts';
 import type {
   Cost,
   FromWorker,
   UntimedIntervention,
+  RunId,
   RunQuery,
   RunCheckpoint,
   ToWorker,
-} from './messages.ts';
-import { STANDBY_RUN_ID } from './messages.ts';
-import { SliceReceiver } from './slice-delta.ts';
-import { Standby } from './standby.ts';
+} from '../shared/messages.ts';
+import { SliceReceiver } from '../shared/slice-delta.ts';
+import { Watchdog } from './watchdog.ts';
 
-const SILENCE_MS = 2000;
-/** Extra timeout per operation, because a slow device takes seconds to report a long history. */
-const PER_OPERATION_MS = 0.1;
-/** Timeout while the worker is loading code: before its first message, or during a fetch. */
-const LOADING_MS = 15_000;
-const MOST_RESTARTS = 3;
 const FREE: Cost = { ms: 0, operations: 0, until: 0 };
-/**
- * A worker that has delivered frames for this long, or has finished simulating ahead, counts as healthy and resets
- * the restart count.
- */
-const HEALTHY_MS = 10_000;
 
 /** Client-side state of a run that the worker hosts. */
 interface Hosted {
   /** Unique per load, so that replies about a replaced run are ignored. */
   readonly runId: number;
-  tape: RunCheckpoint;
+  checkpoint: RunCheckpoint;
   /** True once a complete frame of this run has been shown. */
   shown: boolean;
   /** The scenario as first received. Reused for all of the run's checkpoints, so that the page need not re-render. */
@@ -48,12 +37,11 @@ interface Hosted {
 
 export class EngineClient {
   private readonly openChannel: OpenChannel;
-  private listener: EngineListener;
+  /** Receives the run's events. Whoever holds the client sets it: the view on screen, or a prefetched run. */
+  listener: EngineListener;
   private current: Hosted | null = null;
   /** The run still on screen while `current` loads. It stays paused in the worker, so it can resume at once. */
   private before: Hosted | null = null;
-  /** Like `before`, but for a run that another client hosts. */
-  private elsewhere: RunCheckpoint | null = null;
   private channel: WorkerChannel | null = null;
   /** Messages deferred until the next `watch`. Null means messages are posted immediately. */
   private unsent: Parameters<WorkerChannel['post']>[] | null = null;
@@ -64,11 +52,7 @@ export class EngineClient {
   /** True if the focus or the open panels changed after the pending frame was requested, so it is incomplete. */
   frameOvertaken = false;
   private loading = false;
-  private onWire = true;
-  private silentMs = 0;
-  private restarts = 0;
-  /** Visible time for which this worker has shown the run, excluding the time spent loading it. */
-  private shownMs = 0;
+  private readonly watchdog = new Watchdog();
   private spare: Float64Array | null = null;
   /** Must receive every run summary, even for a replaced run, because each may be a delta on the previous one. */
   private readonly slices = new SliceReceiver();
@@ -76,32 +60,32 @@ export class EngineClient {
   /** Unanswered queries about the current run, resent if the worker is replaced. */
   private readonly studies = new Map<RunQuery['kind'], RunQuery>();
   /** Which panels are open. Resent for every new worker and run. */
-  private watching = { feed: false, inside: false };
+  watching = { feed: false, inside: false };
   /** The service and key that the user chose to focus on, or null. Resent for every new worker and run. */
   focus: Scenario['shown'] | null = null;
 
-  /** The last time requested: where the current run is, or is heading. */
-  private wanted: Micros = 0;
   cost = FREE;
   /** True if the worker has abandoned the current run after an error. */
   hasFailed = false;
-  private standby: Standby | null;
 
-  /** `withStandby` keeps a standby worker, so that even a long run recovers quickly from a crash. */
-  constructor(openChannel: OpenChannel, listener: EngineListener, withStandby = false) {
-    this.standby = withStandby ? new Standby(openChannel) : null;
+  constructor(openChannel: OpenChannel, listener: EngineListener) {
     this.openChannel = openChannel;
     this.listener = listener;
     this.connect();
   }
 
-  get tape(): RunCheckpoint | null {
-    return this.current?.tape ?? null;
+  get checkpoint(): RunCheckpoint | null {
+    return this.current?.checkpoint ?? null;
   }
 
   /** The checkpoint of the previous run, if that is still on screen. Otherwise null. */
-  get tapeBefore(): RunCheckpoint | null {
-    return this.before?.tape ?? this.elsewhere;
+  get previousCheckpoint(): RunCheckpoint | null {
+    return this.before?.checkpoint ?? null;
+  }
+
+  /** True once a complete frame of the current run has been shown. */
+  get isShown(): boolean {
+    return this.current?.shown === true;
   }
 
   private get runId(): number {
@@ -109,7 +93,7 @@ export class EngineClient {
   }
 
   /** True while an intervention, undo or redo awaits its reply. */
-  get acting(): boolean {
+  get intervening(): boolean {
     return this.question !== this.answered;
   }
 
@@ -118,17 +102,16 @@ export class EngineClient {
     return this.frameAsked || this.loading;
   }
 
-  /** Replaces the current run with the one in `tape`. */
-  load(tape: RunCheckpoint): void {
+  /** Replaces the current run with the one in `checkpoint`. */
+  load(checkpoint: RunCheckpoint): void {
     this.studies.clear();
-    this.standby?.dismiss();
     this.cost = FREE;
     if (!this.channel) {
-      this.restarts = 0;
+      this.watchdog.recovered();
       this.connect();
     }
     const { current, before } = this;
-    if (before?.tape.run === tape.run) {
+    if (before?.checkpoint.run === checkpoint.run) {
       // The user went back before the new run finished loading, so resume the previous one.
       this.post({ type: 'drop', runId: this.runId });
       this.before = null;
@@ -136,15 +119,15 @@ export class EngineClient {
       return;
     }
     // Do not retain a run with an unacknowledged intervention: it would reappear if the run resumed.
-    const retain = current?.shown === true && !this.acting;
+    const retain = this.isShown && !this.intervening;
     if (current) this.post({ type: retain ? 'rest' : 'drop', runId: current.runId });
     if (retain) this.before = current;
-    this.send(tape);
+    this.send(checkpoint);
   }
 
   /** Loads another checkpoint of the same run, reusing the simulation up to where the interventions differ. */
-  retape(tape: RunCheckpoint): void {
-    this.send(tape, this.runId, this.current?.scenario);
+  reload(checkpoint: RunCheckpoint): void {
+    this.send(checkpoint, this.runId, this.current?.scenario);
   }
 
   /** Stops the worker from simulating ahead; it then simulates only for requested frames. */
@@ -152,31 +135,17 @@ export class EngineClient {
     this.post({ type: 'rest', runId: this.runId });
   }
 
-  /** True if this client's frames would contain everything that another client's frames do. */
-  coversFramesOf({ watching, focus: looked }: EngineClient): boolean {
-    return !watching.feed && !watching.inside && looked === this.focus;
-  }
-
   /**
-   * Takes over from `other` with this checkpoint: swaps listeners and pauses `other`. If `isShown`, the page
-   * already has the frame, and posting is deferred until the next `watch`.
+   * Brings a prefetched run on screen at this checkpoint. If `isShown`, the page already has its frame, and messages
+   * wait for the next `watch` so that painting has the CPU. Otherwise the frame is requested at once.
    */
-  takeOverFrom(other: EngineClient, tape: RunCheckpoint, isShown: boolean): void {
+  show(checkpoint: RunCheckpoint, isShown: boolean): void {
     if (isShown) this.unsent ??= [];
-    [this.listener, other.listener] = [other.listener, this.listener];
-    [this.standby, other.standby] = [other.standby, this.standby];
-    this.watching = other.watching;
-    this.focus = other.focus;
     this.dropBefore();
-    this.elsewhere = other.tapeBefore ?? other.tape;
     this.studies.clear();
-    this.retape(tape);
-    // This worker already has the run, so it can build the frame while the page is still handling the click.
+    this.reload(checkpoint);
     if (isShown) this.hasShown();
-    else this.askFrame(tape.playhead, true);
-    other.attend({ feed: false, inside: false });
-    this.standby?.dismiss();
-    other.rest();
+    else this.askFrame(checkpoint.playhead, true);
   }
 
   /**
@@ -184,14 +153,13 @@ export class EngineClient {
    * wanted.
    */
   ask(time: Micros, sought: boolean): boolean {
-    if (this.asking || this.acting || !this.channel) return false;
+    if (this.asking || this.intervening || !this.channel) return false;
     this.askFrame(time, sought);
     return true;
   }
 
   private askFrame(time: Micros, sought: boolean): void {
     const { spare, runId } = this;
-    this.wanted = time;
     this.frameAsked = true;
     this.frameOvertaken = false;
     this.spare = null;
@@ -199,18 +167,18 @@ export class EngineClient {
     this.post({ type: 'frame', runId, time, sought, spare }, transfer);
   }
 
-  act(time: Micros, requested: readonly UntimedIntervention[]): void {
+  intervene(time: Micros, requested: readonly UntimedIntervention[]): void {
     this.post({
-      type: 'act',
+      type: 'intervene',
       runId: this.runId,
       question: ++this.question,
       time,
-      hands: requested,
+      interventions: requested,
     });
   }
 
   /** Sends an undo, redo or repair-all, which need only a time. */
-  revise(type: 'undo' | 'redo' | 'mend', time: Micros): void {
+  revise(type: 'undo' | 'redo' | 'repair-all', time: Micros): void {
     this.post({ type, runId: this.runId, question: ++this.question, time });
   }
 
@@ -221,7 +189,7 @@ export class EngineClient {
 
   keepBranches(branches: readonly Branch[]): void {
     if (!this.current) return;
-    this.current.tape = { ...this.current.tape, branches };
+    this.current.checkpoint = { ...this.current.checkpoint, branches };
     this.post({ type: 'branches', runId: this.runId, branches });
   }
 
@@ -248,25 +216,17 @@ export class EngineClient {
 
   /** Watchdog tick for `elapsedMs` of visible time: flushes deferred messages and replaces a silent worker. */
   watch(elapsedMs: number): void {
-    const { current, unsent, wanted, cost } = this;
+    const { unsent } = this;
     this.unsent = null;
     for (const args of unsent ?? []) this.post(...args);
-    if (current?.shown) this.shownMs += elapsedMs;
-    const isAwaited = this.tapeBefore !== null;
-    if (current)
-      this.standby?.accompany({ run: current.tape.run, time: wanted }, cost, isAwaited, elapsedMs);
-    if (!this.asking && !this.acting) return;
-    this.silentMs += elapsedMs;
-    const allowedMs = this.onWire
-      ? LOADING_MS
-      : SILENCE_MS + PER_OPERATION_MS * this.cost.operations;
-    if (this.silentMs > allowedMs) this.replace();
+    if (this.isShown) this.watchdog.ran(elapsedMs);
+    const isWaiting = this.asking || this.intervening;
+    if (isWaiting && this.watchdog.timesOut(elapsedMs, this.cost.operations)) this.replace();
   }
 
   close(): void {
     this.channel?.close();
     this.channel = null;
-    this.standby?.dismiss();
   }
 
   private hasShown(): void {
@@ -276,24 +236,21 @@ export class EngineClient {
 
   private dropBefore(): void {
     if (this.before) this.post({ type: 'drop', runId: this.before.runId });
-    this.before = this.elsewhere = null;
+    this.before = null;
   }
 
   private connect(): void {
-    this.onWire = true;
-    this.shownMs = 0;
+    this.watchdog.started();
     this.unsent = null;
     try {
-      const listener: Parameters<OpenChannel> = [
+      const channel = this.openChannel(
         (message) => {
           if (this.channel === channel) this.onMessage(message);
         },
         () => {
           if (this.channel === channel) this.replace();
         },
-      ];
-      const channel: WorkerChannel =
-        this.standby?.takeOver(...listener) ?? this.openChannel(...listener);
+      );
       this.channel = channel;
     } catch (error) {
       this.listener.onTrouble('noWorker', String(error));
@@ -314,19 +271,21 @@ export class EngineClient {
     this.post({ type: 'inspect', runId: this.runId, open });
   }
 
-  private send(tape: RunCheckpoint, from = STANDBY_RUN_ID, scenario?: Scenario): void {
+  private send(checkpoint: RunCheckpoint, from?: RunId, scenario?: Scenario): void {
     const runId = ++this.runs;
-    this.present({ runId, tape, shown: false, scenario }, { type: 'load', runId, tape, from });
+    this.present(
+      { runId, checkpoint, shown: false, scenario },
+      { type: 'load', runId, checkpoint, from },
+    );
   }
 
   private present(hosted: Hosted, message: ToWorker): void {
     this.current = hosted;
     this.hasFailed = false;
-    this.wanted = hosted.tape.playhead;
     this.answered = this.question;
     this.frameAsked = false;
     this.loading = true;
-    this.silentMs = 0;
+    this.watchdog.restartTimeout();
     this.post(message);
     if (this.focus) this.lookAt(this.focus);
     if (this.watching.feed) this.postWatch(true);
@@ -337,8 +296,7 @@ export class EngineClient {
     this.channel?.close();
     this.channel = null;
     this.spare = null;
-    if (++this.restarts > MOST_RESTARTS) {
-      this.standby?.dismiss();
+    if (!this.watchdog.mayRestart()) {
       this.listener.onTrouble('crashed', 'worker');
       return;
     }
@@ -346,15 +304,14 @@ export class EngineClient {
     this.cost = FREE;
     this.before = null;
     if (!this.current) return;
-    this.send(this.current.tape);
+    this.send(this.current.checkpoint);
     for (const study of this.studies.values()) this.study(study);
     this.listener.onReplaced();
   }
 
   private onMessage(message: FromWorker): void {
-    this.silentMs = 0;
     // Also applies to a fetch for a replaced run, because the current run waits behind it.
-    this.onWire = message.type === 'fetching';
+    this.watchdog.heard(message.type === 'fetching');
     const slice = message.type === 'frame' && message.slice && this.slices.unpack(message.slice);
     const { current } = this;
     if (!current || message.runId !== current.runId) return;
@@ -374,11 +331,11 @@ export class EngineClient {
         this.cost = message.cost;
         this.listener.onReached(message.time, message.metrics);
         return;
-      case 'acted':
+      case 'intervened':
         if (message.question !== this.question) return;
         this.answered = this.question;
-        if (!message.acted.refusal) current.tape = message.acted.tape;
-        this.listener.onActed(message.acted);
+        if (!message.result.refusal) current.checkpoint = message.result.checkpoint;
+        this.listener.onIntervened(message.result);
         return;
       case 'found':
         this.studies.delete(
@@ -400,11 +357,11 @@ export class EngineClient {
     this.frameAsked = false;
     const frame = decodeFrame(message.block);
     this.cost = message.cost;
-    if (message.outlook.until >= frame.time + AHEAD || this.shownMs >= HEALTHY_MS)
-      this.restarts = 0;
+    if (message.outlook.until >= frame.time + AHEAD || this.watchdog.hasRunLong)
+      this.watchdog.recovered();
     this.spare = message.block;
-    const frontier = Math.max(current.tape.frontier, frame.time);
-    current.tape = { ...current.tape, playhead: frame.time, frontier };
+    const frontier = Math.max(current.checkpoint.frontier, frame.time);
+    current.checkpoint = { ...current.checkpoint, playhead: frame.time, frontier };
     if (message.settled) this.hasShown();
     // Drop log and inspector data that was in flight when its panel closed.
     if (message.feed && this.watching.feed) this.listener.onFeed(this.feed.unpack(message.feed));

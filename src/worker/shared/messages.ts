@@ -9,19 +9,20 @@ import type {
   InterventionRefusal,
   Run,
   Scenario,
+  OperationRecord,
+  Outcome,
 } from '../../engine/index.ts';
 import type { CaseGroup } from '../../engine/internal.ts';
-import type { Differences } from './differences.ts';
 import type { Branch, ServiceInspection, RunSummary } from './slice-types.ts';
 import type { FeedDelta } from './feed-delta.ts';
 import type { Metrics } from './metrics.ts';
 import type { SliceDelta } from './slice-delta.ts';
-import type { StepKind, Stride } from './steps.ts';
 
 /** Identifies a hosted run. An experiment has one to three. */
 export type RunId = number;
-/** The id under which a standby worker hosts a run, until the run is loaded under its own id. */
-export const STANDBY_RUN_ID: RunId = -1;
+
+/** How far the simulation runs ahead of the playhead. */
+export const AHEAD: Micros = 5_000_000;
 
 /** Everything needed to restore a run after a reload or a worker crash. */
 export interface RunCheckpoint {
@@ -43,14 +44,14 @@ export type UntimedIntervention = Intervention extends infer I
 
 export type ToWorker =
   /**
-   * Starts hosting a run, replacing any with this id. Ends run `from` (by default the standby's) and reuses its
-   * simulation and delta state where they match.
+   * Starts hosting a run, replacing any with this id. Ends run `from`, if given, and reuses its simulation and
+   * delta state where they match.
    */
   | {
       readonly type: 'load';
       readonly runId: RunId;
-      readonly tape: RunCheckpoint;
-      readonly from?: RunId;
+      readonly checkpoint: RunCheckpoint;
+      readonly from?: RunId | undefined;
     }
   /**
    * Requests the frame at `time`, or the latest simulated one before it. With `sought`, only that exact frame is
@@ -63,19 +64,17 @@ export type ToWorker =
       readonly sought: boolean;
       readonly spare: Float64Array | null;
     }
-  /** Simulates towards `time` for one time budget, and reports how far it got. */
-  | { readonly type: 'follow'; readonly runId: RunId; readonly time: Micros }
   | {
-      readonly type: 'act';
+      readonly type: 'intervene';
       readonly runId: RunId;
       readonly question: number;
       readonly time: Micros;
       /** Interventions applied at the same time and undone together. */
-      readonly hands: readonly UntimedIntervention[];
+      readonly interventions: readonly UntimedIntervention[];
     }
   | {
-      /** `mend` repairs all faults active at `time`, as one undoable step. */
-      readonly type: 'undo' | 'redo' | 'mend';
+      /** `repair-all` repairs all faults active at `time`, as one undoable step. */
+      readonly type: 'undo' | 'redo' | 'repair-all';
       readonly runId: RunId;
       readonly question: number;
       readonly time: Micros;
@@ -174,13 +173,13 @@ export interface Outlook {
   /** How far the run is simulated. */
   readonly until: Micros;
   /** True if a user operation is in progress. */
-  readonly handOpen: boolean;
+  readonly userOperationOpen: boolean;
   /** True if a message of a user operation is in flight. */
-  readonly handMoves: boolean;
+  readonly userMessageInFlight: boolean;
   /** The next time at which something worth watching starts or ends, or null if none is known. */
   readonly nextMoment: Micros | null;
   /** The next such time that belongs to a user operation, or null. */
-  readonly nextHand: Micros | null;
+  readonly nextUserMoment: Micros | null;
 }
 
 /** The result of `RunHost.frame`: the run's state at one time. */
@@ -196,9 +195,9 @@ export interface FrameAnswer {
 }
 
 /** The result of an intervention, undo or redo. If `refusal` is set, nothing changed. */
-export interface Acted {
+export interface InterventionResult {
   readonly refusal: InterventionRefusal | null;
-  readonly tape: RunCheckpoint;
+  readonly checkpoint: RunCheckpoint;
 }
 
 /** Why a run failed: the simulation threw, or code that it needs failed to load. */
@@ -234,7 +233,7 @@ export type FromWorker =
       readonly outlook: Outlook;
       readonly cost: Cost;
     }
-  /** Reports how far the run is simulated, when the sought frame is not ready yet or none was requested. */
+  /** Reports how far the run is simulated, when the sought frame is not ready yet. */
   | {
       readonly type: 'reached';
       readonly runId: RunId;
@@ -244,10 +243,10 @@ export type FromWorker =
       readonly metrics?: Metrics;
     }
   | {
-      readonly type: 'acted';
+      readonly type: 'intervened';
       readonly runId: RunId;
       readonly question: number;
-      readonly acted: Acted;
+      readonly result: InterventionResult;
     }
   | { readonly type: 'found'; readonly runId: RunId; readonly found: RunQueryResult }
   /** The worker is loading code for this run, and answers nothing else until that succeeds or fails. */
@@ -259,3 +258,42 @@ export type FromWorker =
       readonly why: RunFailure;
       readonly detail: string;
     };
+
+/** An operation's outcome so far. `lost` means acknowledged, but no longer on any replica. */
+export type ComparedOutcome = Outcome | 'lost' | 'open' | 'absent';
+
+export interface OperationDifference {
+  /** The operation in this run, or null if it was never invoked here. */
+  readonly here: OperationRecord | null;
+  readonly there: OperationRecord | null;
+  /** The operation's outcome in each run. The two always differ. */
+  readonly fates: readonly [here: ComparedOutcome, there: ComparedOutcome];
+}
+
+/** Summary of one run in a comparison. */
+export interface ComparedRunState {
+  readonly contradictions: number;
+  readonly lost: number;
+  /** True if partitioned replicas have not converged yet, so that more writes may be lost. */
+  readonly apart: boolean;
+  /** By slot, each replica's value in rupees for the displayed key. Null if absent or the replica is down. */
+  readonly values: readonly (number | null)[];
+}
+
+export interface Differences {
+  readonly operations: readonly OperationDifference[];
+  readonly here: ComparedRunState;
+  readonly there: ComparedRunState;
+}
+
+/**
+ * Kinds of timeline step:
+ * - event: any replica note, client request or reply, or fault
+ * - decision: a reply or a change of leader
+ * - fault: a fault begins or is repaired
+ * - contradiction: a linearizability violation
+ */
+export type StepKind = 'event' | 'decision' | 'fault' | 'contradiction';
+
+/** A step kind, or `narrated`: what a presenter would narrate (replies, faults, violations and user interventions). */
+export type Stride = StepKind | 'narrated';
