@@ -9,6 +9,7 @@ import { callSentence } from './call-sentence.ts';
 import { dynamoSentence } from './dynamo-sentence.ts';
 import { SentenceParts, nameOfClient } from './parts.ts';
 import type { HappeningOfKind, TextContext } from './parts.ts';
+import { isPaxosNote, paxosSentence } from './paxos-sentence.ts';
 import { raftSentence } from './raft-sentence.ts';
 import { touchedSentence } from './touched.ts';
 
@@ -18,6 +19,7 @@ export function sentenceOf(context: TextContext, line: LogEvent): string {
   const parts = new SentenceParts(context, line);
   const { place } = parts;
   const { happening } = line;
+  if (isPaxosNote(happening)) return paxosSentence(context, parts, happening);
   switch (happening.kind) {
     case 'became-pre-candidate':
     case 'became-candidate':

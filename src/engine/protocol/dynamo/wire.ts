@@ -1,5 +1,7 @@
 /** Metadata of Dynamo's messages: size, class, and the operation and versions that each concerns. */
 import type { MessageClass, Micros, OperationId, VersionId } from '../../model.ts';
+import { isPaxosMessage } from './paxos/types.ts';
+import { PAXOS_CLASSES, isStoredByReceiver, paxosVersionsIn, paxosWords } from './paxos/wire.ts';
 import type { DynamoMessage, DynamoVersion } from './types.ts';
 
 const HEADER_BYTES = 24;
@@ -9,14 +11,19 @@ const NO_VERSIONS: readonly DynamoVersion[] = [];
 const NO_IDS: readonly VersionId[] = [];
 
 export function bytes(message: DynamoMessage): number {
-  const words = message.kind === 'merkle' ? message.nodes.length : 0;
   return versionsIn(message).reduce(
     (sum, { key, vector }) => sum + VERSION_BYTES + key.length + vector.length * WORD_BYTES,
-    HEADER_BYTES + words * WORD_BYTES,
+    HEADER_BYTES + extraWords(message) * WORD_BYTES,
   );
 }
 
+function extraWords(message: DynamoMessage): number {
+  if (message.kind === 'merkle') return message.nodes.length;
+  return isPaxosMessage(message) ? paxosWords(message) : 0;
+}
+
 export function messageClass(message: DynamoMessage): MessageClass {
+  if (isPaxosMessage(message)) return PAXOS_CLASSES[message.kind];
   switch (message.kind) {
     case 'heartbeat':
       return 'beat';
@@ -62,10 +69,12 @@ export function carries(message: DynamoMessage): readonly VersionId[] {
   if (message.kind === 'copy') return [message.version.value.id];
   if (message.kind === 'read-reply') return NO_IDS;
   const versions = versionsIn(message);
+  if (isPaxosMessage(message) && !isStoredByReceiver(message)) return NO_IDS;
   return versions.length === 0 ? NO_IDS : versions.map(({ value }) => value.id);
 }
 
 export function serves(message: DynamoMessage): OperationId {
+  if (isPaxosMessage(message)) return message.operation;
   switch (message.kind) {
     case 'read-request':
     case 'read-reply':
@@ -102,6 +111,7 @@ export function numbers(message: DynamoMessage): readonly number[] | null {
 }
 
 function versionsIn(message: DynamoMessage): readonly DynamoVersion[] {
+  if (isPaxosMessage(message)) return paxosVersionsIn(message);
   switch (message.kind) {
     case 'read-reply':
     case 'copy':

@@ -2,6 +2,7 @@
  * The quorum settings panel of the Tunable mode: N, R and W, their consequences, and the mode's other settings. A
  * change replays the same interventions up to the current time.
  */
+import { isSerial } from '../../../engine/internal.ts';
 import { isVoted } from '../../../store/run/main-service.ts';
 import type { MouseEvent } from 'react';
 import type { QuorumAnalysis } from '../../../engine/index.ts';
@@ -41,7 +42,8 @@ function Tunable() {
       </Panel>
     );
   }
-  const { agreement } = tuner.tunable;
+  const { agreement, values } = tuner.tunable;
+  const serial = isSerial(values.write) ? values.write : null;
   return (
     <Panel title={text.title}>
       <div className="tunable">
@@ -49,7 +51,7 @@ function Tunable() {
         <ReplicationFactorControl tuner={tuner} />
         <QuorumReplicaTiles copies={agreement.copies} />
         <p className="panel-lead" aria-live="polite">
-          {quorumOverlapText(text, agreement)}
+          {serial ? text.serial[serial] : quorumOverlapText(text, agreement)}
         </p>
         <div className="levels">
           <LevelControl tuner={tuner} field="write" />
@@ -58,7 +60,11 @@ function Tunable() {
         <p className="second">
           {text.fewest} {text.replays}
         </p>
-        <CounterexampleLink shares={agreement.shared > 0} />
+        {serial ? (
+          <p className="not-yet">{text.serial.rounds}</p>
+        ) : (
+          <CounterexampleLink shares={agreement.shared > 0} />
+        )}
         <WhileCut agreement={agreement} />
         <AdvancedSettings tuner={tuner} />
       </div>
