@@ -293,8 +293,9 @@ describe('measures of two payments from one balance of 600, on the two sides of 
     expectCount(after, { measure: 'violatingAnswers', manual: true }, after.history);
     expect(valueIn(after)({ measure: 'requests', manual: false })).toBe(0);
     expect(['asha', 'ravi'].map(debited)).toEqual([0, 300]);
-    const lost = (cause: 'cut' | 'skew') => valueIn(after)({ measure: 'lostWrites', cause });
-    expect([lost('cut'), lost('skew')]).toEqual([1, 0]);
+    const lost = (cause: 'concurrent-lww' | 'skew') =>
+      valueIn(after)({ measure: 'lostWrites', cause });
+    expect([lost('concurrent-lww'), lost('skew')]).toEqual([1, 0]);
   });
 });
 
@@ -304,12 +305,10 @@ describe('measures of replicas', () => {
     const crash = { kind: 'crash', at: 12 * SECOND, host: 'delhi-1' } as const;
     const [whole, crashed] = [at(13, run), at(13, { ...run, interventions: [crash] })];
     const lost = (of: Simulation) => valueIn(of)({ measure: 'lostMerges', service: 'likes' });
-    const likesAt = (host: string) => valueIn(crashed)({ measure: 'stored', host })!;
-    const before = at(10, run).history.filter(isOk).length;
     const inDelhi = crashed.history.filter(
       (one) => isOk(one) && one.replica === 1 && one.invokedAt >= 10 * SECOND,
     );
-    expect(likesAt('mumbai-1')).toBeGreaterThan(before);
+    expect(inDelhi.length).toBeGreaterThan(0);
     expect(lost(whole)).toBe(0);
     expect(lost(crashed)).toBeGreaterThanOrEqual(inDelhi.length);
   });

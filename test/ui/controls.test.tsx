@@ -205,11 +205,21 @@ it('offers modes and a strategy in one row, with N, R and W under Tunable', asyn
 });
 
 it('gives a scenario that is no system the modes, and the reconciliation of its ledger', async () => {
-  const { services, clients, sites, fibres, hosts, cuts, version, duration, detectionDelay } = builtInSystem('paytm')!.scenario;
+  const {
+    services,
+    clients,
+    strategies: _,
+    invariants: __,
+    ...rest
+  } = builtInSystem('paytm')!.scenario;
   const scenario = {
-    ...{ version, duration, detectionDelay, sites, fibres, hosts, cuts, name: 'my-wallet', timeline: [] },
+    ...rest,
+    name: 'my-wallet',
+    timeline: [],
     services: { purse: services['wallet']! },
-    clients: clients.filter(({ service }) => service === 'wallet').map((one) => ({ ...one, service: 'purse' })),
+    clients: clients
+      .filter(({ service }) => service === 'wallet')
+      .map((one) => ({ ...one, service: 'purse' })),
   };
   const house = await openSystem('my-wallet', scenario);
   payOnBothSides(house);
@@ -221,7 +231,9 @@ it('lends a plain copy of a system its controls and names, but not its tries', a
   const house = await openSystem('mine', { ...builtInSystem('upi')!.scenario, name: 'mine' });
   await userEvent.click(await screen.findByRole('radio', { name: /^2PC/ }, SOON));
   await eventually(house, () => expect(radio(/^2PC/)).toBeChecked());
-  expect(document.body).toHaveTextContent('Mumbai bank');
+  await eventually(house, () =>
+    expect(document.body).toHaveTextContent('The switch logs each step.'),
+  );
   expect(screen.queryByText('Show me')).toBeNull();
 });
 
@@ -237,7 +249,9 @@ it('pulls the delay down to nothing', async () => {
 it('offers a view’s own amounts, and counts an edited price in the total', async () => {
   const house = await openSystem('monsoon-2023');
   const [amounts] = await screen.findAllByRole('combobox', { name: /^Asha: / }, SOON);
-  expect([...(amounts as HTMLSelectElement).options].map(({ value }) => value).join()).toBe('0,1,2,3');
+  expect([...(amounts as HTMLSelectElement).options].map(({ value }) => value).join()).toBe(
+    '0,1,2,3',
+  );
   advance(house, 48);
   await userEvent.click(score(/^Refused/));
   fireEvent.change(await screen.findByRole('spinbutton', {}, SOON), { target: { value: 7 } });

@@ -82,7 +82,7 @@ const kind = optional(
 
 const oneKey = { service: word, key };
 const discrepancy = { ...keys, kind, above: optional(amount) };
-const CAUSES = ['cut', 'lag', 'skew', 'loss', 'crash', 'overload', 'lost-hint', 'bug'] as const;
+const CAUSES = ['concurrent-lww', 'skew', 'mode-switch', 'crash'] as const;
 
 /** What each measure takes. A measure or a field that only the type has does not compile. */
 const TAKES: { readonly [M in Measure]: Entries<Parameters[M]> } = {

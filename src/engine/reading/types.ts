@@ -1,5 +1,5 @@
 /** A reading names a number of a run, as plain JSON. README.md defines each measure and filter. */
-import type { CauseKind } from '../measure/measures.ts';
+import type { LostWrite } from '../measure/measures.ts';
 import type { Micros, OperationId, Outcome, Why } from '../model.ts';
 import type { ScenarioFocus, Mode } from '../scenario/types.ts';
 
@@ -85,7 +85,7 @@ export interface DiscrepancyFilter extends KeyFilter {
 /** What each measure takes. */
 export interface Parameters extends Record<(typeof OPERATION_MEASURES)[number], Filter> {
   latency: Filter & { readonly percentile: number };
-  lostWrites: Filter & { readonly cause?: CauseKind };
+  lostWrites: Filter & { readonly cause?: LostWrite['cause'] };
   lostMerges: { readonly service: string };
   largestSide: { readonly service: string };
   readable: ScenarioFocus;

@@ -132,7 +132,7 @@ export const hiLatn: ProblemMessages = {
     'heals-early': (p) =>
       `${p.fibre} yahan repair hoti hai, par katti baad mein hai, ${p.given} par.`,
     'unused-text': (p) =>
-      `Text “${p.name}” kahin use nahi hota, isliye kabhi nahi dikhega. Kya key galat likhi hai?`,
+      `Text “${p.name}” kahin kaam nahi aata, isliye kabhi nahi dikhega. Kya key galat likhi hai?`,
     'unknown-name': (p) =>
       `Is sentence mein “${p.name}” ki jagah kuch nahi bharta; yeh jaisa likha hai waisa hi dikhega.`,
     twice: (p) =>

@@ -7,7 +7,7 @@ function repriced<R extends Reading>(reading: R, prices: Prices): R {
   const of = reading.of.map((part) => (typeof part === 'number' ? part : repriced(part, prices)));
   const price =
     'priceOf' in reading && reading.priceOf ? priceIn(prices, reading.priceOf) : undefined;
-  return { ...reading, of: price === undefined ? of : of.with(-1, price) };
+  return { ...reading, of: price === undefined ? of : of.with(of.length - 1, price) };
 }
 
 const priceIn = (prices: Prices, name: string): number | undefined =>
