@@ -26,7 +26,7 @@ export function useMapSurroundings(
 ): MapSurroundings {
   const [measures, setMeasures] = useState(NOTHING);
   useLayoutEffect(() => {
-    const stage = map.current?.closest(`.stage[data-openingStep='${openingStep ?? 'free'}']`);
+    const stage = map.current?.closest(`.stage[data-beat='${openingStep ?? 'free'}']`);
     const area = map.current;
     if (!stage || !area) return;
     const measure = (): void => {
