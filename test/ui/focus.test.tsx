@@ -29,9 +29,9 @@ test('the trains scenario offers look-up and announce actions and no payment wor
 
 test('focusing another service shows its clients and targets its mode without changing the run', async () => {
   const house = await openSystem('merging');
-  const seats = await screen.findByRole('radio', { name: 'Seats' }, LATE);
+  const seats = await screen.findByRole<HTMLOptionElement>('option', { name: 'Seats' }, LATE);
   const { run } = house.state();
-  fireEvent.click(seats);
+  fireEvent.change(seats.closest('select')!, { target: { value: seats.value } });
   house.until(({ slice }) => slice.phones.some(({ client }) => client === 'priya'));
   await waitFor(() => expect(screen.getAllByText('90 seats').length).toBeGreaterThan(0), LATE);
   expect(house.state().run).toBe(run);

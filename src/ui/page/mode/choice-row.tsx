@@ -34,9 +34,7 @@ export function ChoiceRow({ record }: { readonly record: SystemRecord }) {
     <div className="mode choice-row">
       <div className="mode-beside" data-several={hasViews || sliders.length > 0 || undefined}>
         {hasViews && <Views record={record} label={says?.views} />}
-        {gloss && choices.options.length > 0 && !inline && (
-          <span className="choice-gloss">{gloss}</span>
-        )}
+        {gloss && choices.options.length > 0 && <span className="choice-gloss">{gloss}</span>}
         {inline && (
           <label className="choice-slider">
             <span className={hasViews ? 'sr-only' : undefined}>
