@@ -71,7 +71,7 @@ it('marks an overdraft as failed, lists who paid, and leads to the moment of a p
   payOnBothSides(house);
   await eventually(house, () =>
     expect(scores()).toEqual([
-      'Approved 100 %',
+      'Approved, all wallets 100 %',
       'Below zero ₹50, failed',
       'Never debited ₹0, passed',
       'Reconciliation ₹50',
@@ -95,6 +95,22 @@ it('marks an overdraft as failed, lists who paid, and leads to the moment of a p
   await eventually(house, () => expect(house.state().playhead).toBe(first!.invokedAt));
 });
 
+it('calls a wallet overdrawn once its replicas have merged, but not under CP', async () => {
+  const user = userEvent.setup();
+  const house = await openSystem('paytm');
+  payOnBothSides(house);
+  press('0');
+  advance(house, 3);
+  const row = () => screen.getByRole('region', { name: 'Consistency' });
+  expect(within(row()).getByRole('button', { name: 'Overdrawn' })).toHaveAttribute(
+    'data-grade',
+    'bad',
+  );
+  await user.click(radio(/^CP/));
+  await eventually(house, () => expect(row()).toHaveTextContent('writes in one order'));
+  await eventually(house, () => expect(row()).not.toHaveTextContent('Overdrawn'));
+});
+
 it('steps through the choices with M, and gives each view its own scoreboard', async () => {
   const user = userEvent.setup();
   const house = await openSystem('paytm');
@@ -105,7 +121,7 @@ it('steps through the choices with M, and gives each view its own scoreboard', a
   await eventually(house, () => expect(radio(/^LWW/)).toBeChecked());
   await eventually(house, () => expect(scores()).toContain('Never debited ₹200, failed'));
   await user.click(radio(/^Escrow/));
-  await eventually(house, () => expect(scores()[0]).toBe('Approved 0 %'));
+  await eventually(house, () => expect(scores()[0]).toBe('Approved, all wallets 0 %'));
   expect(house.state().run.settings).toEqual([{ path: 'strategy', value: 'shared-out' }]);
 
   await user.click(radio('Card'));
@@ -152,7 +168,7 @@ it('never calls payments linearizable, and compares the rupees created with and 
   press('q');
   advance(house, 17);
   expect(screen.getByRole('region', { name: 'Consistency' })).toHaveTextContent('Not checked');
-  await eventually(house, () => expect(scores()).toContain('Pending now 1'));
+  await eventually(house, () => expect(scores()).toContain('Phones on Pending 1'));
   expect(scores()[0]).toBe('Rupees created ₹0, passed');
 
   await user.click(score(/^Were Pending/));
@@ -181,8 +197,8 @@ it('sets a slider, and compares its steps under their names', async () => {
   await eventually(house, () => expect(radio(/^Retry storm/)).toBeChecked());
   await user.click(screen.getByRole('button', { name: 'Compare side by side: Circuit breaker' }));
   await eventually(house, () => {
-    expect(scores('Scoreboard: No circuit breaker')).toContain('Pending now 0');
-    expect(scores('Scoreboard: With circuit breaker')).toContain('Pending now 0');
+    expect(scores('Scoreboard: No circuit breaker')).toContain('Phones on Pending 0');
+    expect(scores('Scoreboard: With circuit breaker')).toContain('Phones on Pending 0');
   });
   const { checks, raft } = house.theatre.app.comparedApps()[0]!.store.getState().scenario.services[
     'switch'

@@ -5,6 +5,8 @@ import type { RunReport } from '../../src/cli/report.ts';
 import { simulate } from '../../src/cli/simulate.ts';
 import { builtIn, createSimulation } from '../../src/engine/index.ts';
 import type { Intervention, Mode, Run } from '../../src/engine/index.ts';
+import { Alternatives } from '../../src/store/compare/alternatives.ts';
+import { divergenceSteps } from '../../src/ui/text/chart-series.ts';
 import { availabilityText } from '../../src/ui/text/figures.ts';
 import { exactSeconds } from '../../src/i18n/format.ts';
 import { measureMetrics } from '../../src/worker/shared/metrics.ts';
@@ -299,4 +301,25 @@ test('under Tunable, the dashboard sets N, R and W inline and shows whether quor
   choose('N', 3);
   expect(screen.getByText('R + W > N: quorums overlap')).toBeVisible();
   expect(house.state().panel).toBeNull();
+});
+
+test('no other mode is compared with a run whose timeline switches the mode', () => {
+  const otherModeUnder = (value: string) =>
+    new Alternatives({
+      run: runOf({ scenario: 'monsoon-2023', settings: [{ path: 'strategy', value }] }),
+      parked: [],
+      shown: null,
+      switchedTo: null,
+    }).at(0)?.mode;
+  expect(['story', 'stay', 'hands-off'].map(otherModeUnder)).toEqual([undefined, undefined, 'ap']);
+});
+
+test('the chart of replicas behind counts only those of the service in view', () => {
+  const simulation = createSimulation(runOf({ scenario: 'merging' }));
+  simulation.runUntil(ms(14_000));
+  const metrics = measureMetrics(simulation);
+  const most = (service: string): number =>
+    Math.max(...divergenceSteps(metrics, service).map(({ value }) => value));
+  expect(Math.max(...metrics.samples.list.map(({ behind }) => behind))).toBeGreaterThan(3);
+  expect([most('likes'), most('seats')]).toEqual([3, 3]);
 });

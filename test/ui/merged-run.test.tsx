@@ -39,6 +39,8 @@ test('for a shared list, panels describe list operations and report convergence,
   house.until(({ slice }) => slice.agree);
   act(() => actions.play(false));
   house.settle();
+  expect(screen.getByText('added milk')).toBeVisible();
+  expect(screen.getAllByText('removed milk')[0]).toBeVisible();
   const why = await panel(house, 'why');
   expect(await within(why).findByText('Meera added milk', {}, LATE)).toBeVisible();
   expect(within(why).getByText('Kabir took milk off')).toBeVisible();

@@ -138,13 +138,21 @@ export class Measurer implements Observer {
 
   /** Takes a sample. Call after all events up to `sampleAt` and before any later one. */
   sample(messages: { readonly sent: number; readonly lost: number }): void {
-    const apart = divergence(this.world, this.attached());
+    const { world } = this;
+    const watched = this.attached();
+    const parts = world.services.map((service) => ({
+      name: service.name,
+      ...divergence({ ...world, services: [service] }, watched),
+    }));
     this.sampler.take({
       sent: messages.sent,
       serving: this.trafficMeter.traffic.serving,
       lost: messages.lost,
-      behind: apart.replicas,
-      keys: apart.keys,
+      behind: parts.reduce((sum, { replicas }) => sum + replicas, 0),
+      keys: parts.reduce((sum, { keys }) => sum + keys, 0),
+      ...(parts.length > 1 && {
+        behindByService: Object.fromEntries(parts.map(({ name, replicas }) => [name, replicas])),
+      }),
     });
   }
 

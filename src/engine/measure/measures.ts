@@ -91,6 +91,8 @@ export interface MeterSample {
   /** Live replicas behind the newest version; `keys` counts divergent keys. From replica state. */
   readonly behind: number;
   readonly keys: number;
+  /** `behind` by service name, if the scenario has several services. */
+  readonly behindByService?: Readonly<Record<string, number>>;
 }
 
 /** Evenly spaced samples of the run so far, bounded in number for charting. */

@@ -20,10 +20,16 @@ export interface AlternativesOrigin extends Switched {
   readonly switchedTo: Mode | null;
 }
 
-/** The focused service, or null if the run is invalid. */
+/** The focused service, or null if the run is invalid or its timeline switches that service's mode. */
 function serviceOf(run: Run, shown: AlternativesOrigin['shown']): Focus | null {
   const resolved = resolveScenario(run);
-  return resolved.ok ? focusOf(withFocus(resolved.value, shown)) : null;
+  if (!resolved.ok) return null;
+  const focus = focusOf(withFocus(resolved.value, shown));
+  // The switch would happen in every alternative too, so none would stay in the mode that it is named after.
+  const isSwitched = resolved.value.timeline.some(
+    (one) => one.kind === 'switch' && one.service === focus.service,
+  );
+  return isSwitched ? null : focus;
 }
 
 /** The current run under each other mode. Computed lazily, since validating a run takes milliseconds. */

@@ -85,8 +85,11 @@ export function violationSteps({ seconds, time }: Metrics): ChartPoint[] {
   return [...points, { at: time, value: points.at(-1)?.value ?? 0 }];
 }
 
-export function divergenceSteps({ samples, time }: Metrics): ChartPoint[] {
-  const points = samples.list.map(({ at, behind }) => ({ at, value: behind }));
+export function divergenceSteps({ samples, time }: Metrics, service: string): ChartPoint[] {
+  const points = samples.list.map(({ at, behind, behindByService }) => ({
+    at,
+    value: behindByService?.[service] ?? behind,
+  }));
   return [{ at: 0, value: 0 }, ...points, { at: time, value: points.at(-1)?.value ?? 0 }];
 }
 

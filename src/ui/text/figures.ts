@@ -1,6 +1,6 @@
 /** Formats a run's metrics for the dashboard and the comparison view. */
 import type { Availability, Scenario } from '../../engine/index.ts';
-import { focusOf } from '../../store/run/focus.ts';
+import { focusOf, focusOptions } from '../../store/run/focus.ts';
 import type { Metrics, ShownSide } from '../../store/state/state.ts';
 import { count } from '../../i18n/format.ts';
 import type { DashboardMessages } from '../../i18n/dashboard/en.ts';
@@ -55,6 +55,16 @@ export const hasClients = (
   clients.length === 0 ||
   clients.some(({ service }) => services[service]!.hosts.some((host) => hosts.includes(host)));
 
+/** Names the chart of replicas behind, which covers every kind of data in the focused service. */
+export function behindLabel({ consistency }: DashboardMessages, scenario: Scenario): string {
+  const { service } = focusOf(scenario);
+  const kinds = focusOptions(scenario).filter((one) => one.service === service);
+  return kinds.length > 1 ? consistency.behindAnywhere : consistency.behind;
+}
+
+export const isOverdrawn = (scenario: Scenario, { wentBelowZero }: Metrics): boolean =>
+  wentBelowZero && focusOf(scenario).kept === 'rupees';
+
 export interface Consistency {
   readonly grade: Grade;
   /** "Linearizable", the number of violations or, for CRDT data, the extent of divergence. */
@@ -64,10 +74,12 @@ export interface Consistency {
 export function consistencyOf(
   { consistency: messages }: DashboardMessages,
   scenario: Scenario,
-  { verdict, violations, byPlace, agree, replicasBehind, oversold }: Metrics,
+  metrics: Metrics,
 ): Consistency {
+  const { verdict, violations, byPlace, agree, replicasBehind, oversold } = metrics;
   // Overselling is rated bad even if the replicas have converged.
   if (oversold) return { grade: 'bad', text: messages.oversold };
+  if (isOverdrawn(scenario, metrics)) return { grade: 'bad', text: messages.overdrawn };
   const { merges, isRegister } = focusOf(scenario);
   if (merges) {
     return agree

@@ -57,6 +57,14 @@ function failureText({ outcome: text }: Messages, { op, why }: OperationRecord):
   return op.f === 'read' ? text.failedCheck : text.failedPay;
 }
 
+/** Names the item that an operation added to a list or removed from it; null for any other operation. */
+function itemText({ outcome: text }: Messages, { op }: OperationRecord): string | null {
+  if (op.f !== 'update' || op.change.kind !== 'act') return null;
+  const { item } = op.change.fields;
+  if (typeof item !== 'string') return null;
+  return text[op.change.name === 'remove' ? 'removed' : 'added']({ item });
+}
+
 const refusal = (words: Messages, host: string): Ticket['more'] => ({
   full: words.outcome.refusedBy({ place: placeName(words, host) }),
   short: words.outcome.refusedBy({ place: shortPlaceName(words, host) }),
@@ -94,7 +102,8 @@ export function ticketText(
       if (pays) {
         // For a text value, do not show the character count as a balance.
         const isCounted = balance !== null && shown?.as !== 'lines';
-        return ticket('paid', text.paid, isCounted ? text.left({ left: balance }) : '');
+        const left = isCounted ? text.left({ left: balance }) : '';
+        return ticket('paid', text.paid, itemText(words, operation) ?? left);
       }
       return ticket(
         'checked',

@@ -40,6 +40,8 @@ export interface Metrics extends Pick<Measures, 'byPlace' | 'staleReads' | 'agre
   readonly replicasBehind: number;
   /** For a CRDT stock that was oversold, the amounts sold and available. Otherwise null. */
   readonly oversold: StockSales | null;
+  /** True if merging has taken a CRDT value below zero on some replica. */
+  readonly wentBelowZero: boolean;
 }
 
 export function shownPeriods(scenario: Scenario, periods: Measures['periods']): ShownPeriod[] {
@@ -56,7 +58,10 @@ type Source = Pick<
   RunSummary,
   'time' | 'periods' | 'seconds' | 'verdict' | 'violations' | 'lostWrites' | 'agree' | 'sold'
 >;
-type Meters = Pick<Measures, 'byPlace' | 'staleReads' | 'latency' | 'divergence' | 'samples'>;
+type Meters = Pick<
+  Measures,
+  'byPlace' | 'staleReads' | 'latency' | 'divergence' | 'samples' | 'belowZero'
+>;
 
 const metricsFrom = (source: Source, meters: Meters): Metrics => ({
   time: source.time,
@@ -72,6 +77,7 @@ const metricsFrom = (source: Source, meters: Meters): Metrics => ({
   replicasBehind: meters.divergence.replicas,
   samples: meters.samples,
   oversold: source.sold && source.sold.paid > source.sold.had ? source.sold : null,
+  wentBelowZero: (meters.belowZero ?? 0) > 0,
 });
 
 const known = new WeakMap<RunSummary, Metrics>();

@@ -9,7 +9,6 @@ const lately = { measure: 'availability', last: ms(2000), unit: 'share' } as con
 
 export const SCOREBOARD_READINGS: Readings = {
   'delhi-now': { ...lately, site: 'delhi' },
-  'south-now': { ...lately, site: ['mumbai', 'bengaluru'] },
 };
 
 const DELAYS = ['today', 'radio', 'straight', 'nothing'];
@@ -38,7 +37,6 @@ export const CONTROLS: Controls = {
   scoreboard: [
     { reading: 'payment-p50' },
     { reading: 'delhi-now', must: ['delhi-now', '>=', 0.95], related: ['delhi-unanswered'] },
-    { reading: 'south-now', must: ['south-now', '>=', 0.95] },
     mustBeZero('violations'),
   ],
   grid: {

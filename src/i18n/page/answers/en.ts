@@ -35,6 +35,8 @@ export const en = {
     sent: 'waiting for an answer',
     paid: 'Paid',
     left: (p: { left: number }) => `${rupees(p.left)} left`,
+    added: (p: { item: string }) => `added ${p.item}`,
+    removed: (p: { item: string }) => `removed ${p.item}`,
     checked: 'Checked',
     sees: (p: { sees: number }) => rupees(p.sees),
     failed: 'Failed',

@@ -30,6 +30,8 @@ export const hiLatn: AnswerMessages = {
     sent: 'jawab ka intezaar',
     paid: 'Paid',
     left: (p) => `${rupees(p.left)} bache`,
+    added: (p) => `joda: ${p.item}`,
+    removed: (p) => `hataya: ${p.item}`,
     checked: 'Checked',
     sees: (p) => rupees(p.sees),
     failed: 'Failed',

@@ -26,6 +26,8 @@ export const hi: AnswerMessages = {
     sent: 'जवाब का इंतज़ार',
     paid: 'पेमेंट हुआ',
     left: (p) => `${rupees(p.left)} बचे`,
+    added: (p) => `जोड़ा: ${p.item}`,
+    removed: (p) => `हटाया: ${p.item}`,
     checked: 'बैलेंस देखा',
     sees: (p) => rupees(p.sees),
     failed: 'फ़ेल',

@@ -51,14 +51,23 @@ function sideOf(scenario: Scenario, { sides }: ShownPeriod, operation: Operation
   );
 }
 
-function sharesOf(words: Messages, { says: messages, scenario, metrics }: DashboardView): Share[] {
+/** A side's name, or "All clients" if no other side of the current partition has any. */
+function clientsName(words: Messages, { says, scenario, metrics }: DashboardView, side: ShownSide) {
+  const asked = metrics.periods.at(-1)!.sides.filter((one) => hasClients(scenario, one));
+  return asked.length === 1 && asked[0]!.name === side.name
+    ? says.availability.all
+    : sideName(words, scenario, [side.name]);
+}
+
+function sharesOf(words: Messages, view: DashboardView): Share[] {
+  const { says: messages, scenario, metrics } = view;
   const period = metrics.periods.at(-1)!;
   if (period.sides.length > 1) {
     return period.sides
       .filter((side) => hasClients(scenario, side))
       .map((side) => ({
         ...side,
-        name: sideName(words, scenario, [side.name]),
+        name: clientsName(words, view, side),
         colour: sideColour(side),
         recent: recentRequests(metrics, side),
         has: (operation) => sideOf(scenario, period, operation) === side,
@@ -103,7 +112,8 @@ function otherText(words: Messages, { says: messages, scenario, other }: Dashboa
   );
 }
 
-function curvesOf(words: Messages, { scenario, metrics, other }: DashboardView): DashboardCurve[] {
+function curvesOf(words: Messages, view: DashboardView): DashboardCurve[] {
+  const { metrics, other } = view;
   const isInForce = (period: number): boolean => period === metrics.periods.length - 1;
   // Draw the largest side last, on top of the other sides' wider lines.
   const rank = (side: ShownSide | null): number => Number(!side || side.pattern === 2);
@@ -113,7 +123,7 @@ function curvesOf(words: Messages, { scenario, metrics, other }: DashboardView):
       points,
       colour: side ? sideColour(side) : ALL_COLOUR,
       ...(rank(side) === 0 && { style: 'wide' }),
-      ...(side && isInForce(period) && { label: sideName(words, scenario, [side.name]) }),
+      ...(side && isInForce(period) && { label: clientsName(words, view, side) }),
     }));
   const dashed = (other ? availabilityLines(other.metrics) : []).map(
     ({ points }): DashboardCurve => ({

@@ -1,11 +1,11 @@
 /** The consistency row: the checker's verdict and counts, or the divergence of mergeable data. */
-import { focusOf, focusOptions } from '../../../store/run/focus.ts';
+import { focusOf } from '../../../store/run/focus.ts';
 import { markedIds } from '../../../store/run/marked.ts';
 import type { Metrics, RunSummary } from '../../../store/state/state.ts';
 import { count } from '../../../i18n/format.ts';
 import { divergenceSteps, violationSteps } from '../../text/chart-series.ts';
 import { operationsWithReplies } from '../../text/evidence.ts';
-import { consistencyOf } from '../../text/figures.ts';
+import { behindLabel, consistencyOf } from '../../text/figures.ts';
 import { DashboardChart, greatest } from './chart.tsx';
 import type { DashboardCurve } from './chart.tsx';
 import { GradeMark } from './grade-mark.tsx';
@@ -39,11 +39,9 @@ function Count({ text }: { readonly text: string }) {
 export function ConsistencyRow({ view }: { readonly view: DashboardView }) {
   const { scenario, metrics, other } = view;
   const { consistency: messages } = view.says;
-  const { merges, isRegister } = focusOf(scenario);
+  const { merges, isRegister, service } = focusOf(scenario);
   const { grade, text } = consistencyOf(view.says, scenario, metrics);
-  const stepsOf: (metrics: Metrics) => DashboardCurve['points'] = merges
-    ? divergenceSteps
-    : violationSteps;
+  const stepsOf = (of: Metrics) => (merges ? divergenceSteps(of, service) : violationSteps(of));
   // A line at zero would say that no violation was found.
   const isChecked = merges || isRegister;
   const curves: DashboardCurve[] = isChecked
@@ -56,7 +54,7 @@ export function ConsistencyRow({ view }: { readonly view: DashboardView }) {
       steps: true,
       style: 'other',
     });
-  const behind = focusOptions(scenario).length > 1 ? messages.behindAnywhere : messages.behind;
+  const behind = behindLabel(view.says, scenario);
   const chart = (
     <DashboardChart
       view={view}
@@ -70,7 +68,7 @@ export function ConsistencyRow({ view }: { readonly view: DashboardView }) {
     <DashboardRow
       name="consistency"
       term={messages.term}
-      gloss={merges ? messages.mergingGloss : messages.gloss}
+      gloss={merges ? messages[view.isOrdered ? 'orderedGloss' : 'mergingGloss'] : messages.gloss}
       chart={chart}
     >
       <DashboardFigure view={view} className="live-main" grade={grade} behind={judged}>

@@ -5,6 +5,7 @@ import { useShallow } from 'zustand/shallow';
 import type { Micros } from '../../../engine/index.ts';
 import { metricsOf } from '../../../worker/shared/metrics.ts';
 import { latestPartition } from '../../../engine/index.ts';
+import { currentMode, isVoted } from '../../../store/run/main-service.ts';
 import { wholeSeconds } from '../../../i18n/format.ts';
 import type { DashboardMessages } from '../../../i18n/dashboard/en.ts';
 import { useActions, useApp, useMessages } from '../../base/context.ts';
@@ -27,13 +28,14 @@ const LABEL_WIDTH = { tick: 12, partition: 30 };
 
 function useView(messages: DashboardMessages): DashboardView {
   const { rules } = useMessages();
-  const [scenario, metrics, other, frontier, speed] = useApp(
+  const [scenario, metrics, other, frontier, speed, isOrdered] = useApp(
     useShallow((state) => [
       (state.replayed ?? state).scenario,
       state.replayed?.metrics ?? metricsOf(state.slice),
       state.showOtherMode && !state.replayed ? state.otherMode : null,
       state.frontier,
       state.speed.factor,
+      isVoted(currentMode(state)),
     ]),
   );
   return useMemo(() => {
@@ -45,12 +47,13 @@ function useView(messages: DashboardMessages): DashboardView {
       says: messages,
       scenario,
       metrics,
+      isOrdered,
       other: isDrawn
         ? { name: rules[other.mode].term, metrics: other.metrics, isBehind: lead < -LAG_ALLOWED }
         : null,
       x: scaleLinear([0, Math.max(LEAST_SPAN, frontier, metrics.time)], [0, 100]).clamp(true),
     };
-  }, [messages, scenario, metrics, other, frontier, speed, rules]);
+  }, [messages, scenario, metrics, other, frontier, speed, isOrdered, rules]);
 }
 
 export function Dashboard({ says: messages }: { readonly says: DashboardMessages }) {

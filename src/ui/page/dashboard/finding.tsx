@@ -6,7 +6,7 @@ import { metricsOf } from '../../../worker/shared/metrics.ts';
 import { leadingViolation, witnessesOf } from '../../../store/run/recounts.ts';
 import { useActions, useApp, useMessages } from '../../base/context.ts';
 import { evidenceContext, violationText } from '../../text/evidence.ts';
-import { sumAvailability } from '../../text/figures.ts';
+import { isOverdrawn, sumAvailability } from '../../text/figures.ts';
 import type { DashboardView } from './view.ts';
 
 function useViolationHeadline(): string | null {
@@ -23,18 +23,19 @@ function useViolationHeadline(): string | null {
 }
 
 export function DashboardFinding({
-  view: { says: text, scenario, metrics },
+  view: { says: text, scenario, metrics, isOrdered },
 }: {
   readonly view: DashboardView;
 }) {
   const { verdict } = useMessages();
   const { openPanel } = useActions();
-  const wrong = useViolationHeadline();
+  const headline = useViolationHeadline();
+  const wrong = isOverdrawn(scenario, metrics) ? text.consistency.belowZero : headline;
   const isLesson = useApp((state) => state.lesson !== null);
   const { answered: answers, closed } = sumAvailability(metrics.byPlace);
   const otherwise = (): string => {
     const { merges, isRegister } = focusOf(scenario);
-    if (merges) return text.consistency.merging;
+    if (merges) return text.consistency[isOrdered ? 'ordered' : 'merging'];
     if (!isRegister) return text.consistency.unchecked;
     if (answers === 0 && closed > 0) return verdict.nobodyAnswered;
     // The idle hint refers to the traffic control, which lessons do not have.

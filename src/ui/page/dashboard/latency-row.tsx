@@ -28,6 +28,7 @@ export function LatencyRow({ view }: { readonly view: DashboardView }) {
   const recent = recentSeconds(metrics);
   const isBusy = sumAvailability(recent.flatMap(({ requests }) => requests)).closed >= COUNTS_BELOW;
   const isPast = p50 !== null && isBusy && recent.every(({ writeP50 }) => writeP50 === null);
+  const { answered, closed } = sumAvailability(metrics.byPlace);
   const otherP50 = other?.metrics.writeLatency.p50 ?? null;
   const curves: DashboardCurve[] = [
     { points: latencyPoints(metrics), colour: 'var(--led-number)' },
@@ -48,7 +49,7 @@ export function LatencyRow({ view }: { readonly view: DashboardView }) {
     >
       <div className="live-latencies">
         {p50 === null || p99 === null ? (
-          <p>{text.noWrites}</p>
+          <p>{answered < closed ? text.noneInTime : text.noWrites}</p>
         ) : (
           <>
             <DashboardFigure

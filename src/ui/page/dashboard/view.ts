@@ -8,6 +8,8 @@ export interface DashboardView {
   readonly says: DashboardMessages;
   readonly scenario: Scenario;
   readonly metrics: Metrics;
+  /** True under a consensus mode, where even a CRDT's writes are applied in one order. */
+  readonly isOrdered: boolean;
   /** The same run under the other mode, with that mode's name. Null if it is not shown. */
   readonly other: {
     readonly name: string;

@@ -2,7 +2,7 @@
 import { useState } from 'react';
 import type { ReactNode } from 'react';
 import type { Scenario, SecondSummary } from '../../../engine/index.ts';
-import { focusOf, focusOptions } from '../../../store/run/focus.ts';
+import { focusOf } from '../../../store/run/focus.ts';
 import { metricsOf } from '../../../worker/shared/metrics.ts';
 import type { Metrics } from '../../../store/state/state.ts';
 import type { Messages } from '../../../i18n/en.ts';
@@ -16,6 +16,7 @@ import { OtherModeSwitch } from '../../base/other-mode-switch.tsx';
 import { Panel } from '../../base/panel/panel.tsx';
 import { SECOND } from '../../../engine/internal.ts';
 import { requestsIn } from '../../text/chart-series.ts';
+import { behindLabel } from '../../text/figures.ts';
 import { sideName } from '../../text/sides.ts';
 import { PanelRow } from '../panel-row.tsx';
 import '../../base/panel/inside.css';
@@ -34,7 +35,8 @@ function cellsOf(
     const name = side ? `${sideName(words, scenario, [side.name])} ` : '';
     return `${name}${count(answered)}/${count(closed)}`;
   });
-  const behind = metrics.samples.list.findLast(({ at }) => at <= second.at + SECOND)?.behind;
+  const sample = metrics.samples.list.findLast(({ at }) => at <= second.at + SECOND);
+  const behind = sample?.behindByService?.[focusOf(scenario).service] ?? sample?.behind;
   return [
     availability.join(', '),
     count(focusOf(scenario).merges ? (behind ?? 0) : second.violations),
@@ -67,8 +69,6 @@ function Seconds({ says: text }: { readonly says: DashboardMessages }) {
   const [rows, setRows] = useState(ROWS);
   if (metrics.seconds.length === 0) return <p>{text.table.empty}</p>;
   const { availability, consistency, latency } = text;
-  const behind =
-    focusOptions(scenario).length > 1 ? consistency.behindAnywhere : consistency.behind;
   const cells = (second: SecondSummary): ReactNode[] => {
     const same = other?.metrics.seconds.findLast(({ at }) => at === second.at);
     const others = other && same && cellsOf(words, scenario, other.metrics, same);
@@ -85,7 +85,7 @@ function Seconds({ says: text }: { readonly says: DashboardMessages }) {
         heads={[
           text.table.time,
           availability.term,
-          focusOf(scenario).merges ? behind : consistency.perSecond,
+          focusOf(scenario).merges ? behindLabel(text, scenario) : consistency.perSecond,
           `${latency.term} ${latency.p50}`,
         ]}
         rows={metrics.seconds

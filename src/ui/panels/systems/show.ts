@@ -7,6 +7,7 @@ import type { Action, Try } from '../../../engine/internal.ts';
 import type { App } from '../../../store/state/app.ts';
 import type { State } from '../../../store/state/state.ts';
 import type { ShellContext } from '../../base/context.ts';
+import { transfersOf } from '../../base/offered.ts';
 import { captionStep } from './captions.ts';
 import { asOneStep } from './one-step.ts';
 
@@ -56,7 +57,10 @@ export function show({ app, screen }: Led, one: Try): void {
     const { playhead } = store.getState();
     const due = steps.slice(done).filter(({ after }) => playhead >= from + after);
     done += due.length;
-    for (const action of actionsOf(due)) perform(app, action);
+    for (const action of actionsOf(due)) {
+      perform(app, action);
+      offerAgain({ app, screen }, action);
+    }
     if (due.at(-1)?.pause && screen.getState().room) actions.play(false);
   };
   const begin = (): void => {
@@ -162,6 +166,22 @@ function actorsOf({ steps }: Try): readonly [string, string] {
   const clients = actionsOf(steps).flatMap((one) => (one.kind === 'invoke' ? [one.client] : []));
   const [first = '', second = ''] = new Set(clients);
   return [first, second];
+}
+
+/** Sets a phone's button to the amount and payee of the request that the try makes with that phone. */
+function offerAgain({ app, screen }: Led, action: Action): void {
+  if (action.kind !== 'invoke' || action.act.kind !== 'change') return;
+  const { client } = action;
+  const { change } = action.act;
+  const now = screen.getState();
+  if (change.kind !== 'act') {
+    screen.setState({ amounts: { ...now.amounts, [client]: change.amount } });
+    return;
+  }
+  const index = transfersOf(app.store.getState().scenario, now, client).findIndex(
+    ({ to, amount }) => to === change.fields['to'] && amount === change.fields['amount'],
+  );
+  if (index >= 0) screen.setState({ transfers: { ...now.transfers, [client]: index } });
 }
 
 function perform({ actions }: App, action: Action): void {

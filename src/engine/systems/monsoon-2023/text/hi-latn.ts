@@ -9,8 +9,8 @@ export const text = {
   'try.night.see': 'Andheri ki do mein se ek cable pehle hi kat chuki hai.',
   'try.hands-off': '05:00 ka faisla hataiye: CP hi rahe',
   'try.hands-off.see': 'Wahi baarish, par koi AP chalu nahi karta.',
-  'try.stay': '10:00 ka faisla hataiye: AP hi rahe',
-  'try.stay.see': 'Wahi baarish, par koi CP par nahi lautta.',
+  'try.stay': '10:00 ka faisla taaliye: AP hi rahe',
+  'try.stay.see': 'Wahi baarish, par 15:00 tak koi CP par nahi lautta.',
   'try.forward': 'AP, jahan order sirf aage badhta hai',
   'try.forward.see': 'Yeh CRDT hai: do states mein se aage wali jeetti hai.',
   'say.refused':
@@ -71,7 +71,7 @@ export const text = {
   'view.orders.order-1': 'Orders',
   'view.pay.wallet-andheri': 'Payments',
   'view.pay.wallet-andheri.gloss': 'Operator kuch bhi kare, payments CP mein hi rehte hain.',
-  'reading.andheri-now': 'Andheri ko jawab',
+  'reading.andheri-now': 'Andheri ko jawab, pichhle 30 min',
   'reading.andheri-now.gloss':
     'Ghadi ke pichhle aadhe ghante mein Andheri mein orders ki availability.',
   'reading.andheri-unanswered': 'Mana hua',

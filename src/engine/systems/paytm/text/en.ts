@@ -77,19 +77,19 @@ export const text = {
   'reading.cards-declined-later': 'Declined later',
   'reading.neft-unposted': 'Not posted yet',
   'reading.neft-declined-later': 'Declined later',
-  'reading.wallet-approved': 'Approved',
+  'reading.wallet-approved': 'Approved, all wallets',
   'reading.wallet-difference': 'Reconciliation',
   'reading.wallet-difference.gloss':
     'Each conflict between what people were told and what the ledger says. The sum is the difference between the two totals below, which are counted apart. We see all replicas at once; they find out only after the repair.',
   'reading.wallet-promised': 'Rupees approved',
   'reading.wallet-covered': 'Rupees that accounts covered',
-  'reading.cards-approved': 'Approved',
+  'reading.cards-approved': 'Approved, all cards',
   'reading.cards-difference': 'Reconciliation',
   'reading.cards-difference.gloss':
     'Each conflict between what people were told and what the ledger says. The sum is the difference between the two totals below, which are counted apart. We see all replicas at once; they find out only after the repair.',
   'reading.cards-promised': 'Rupees approved',
   'reading.cards-covered': 'Rupees that accounts covered',
-  'reading.neft-approved': 'Approved',
+  'reading.neft-approved': 'Approved, all orders',
   'reading.neft-difference': 'Reconciliation',
   'reading.neft-difference.gloss':
     'Each conflict between what people were told and what the ledger says. The sum is the difference between the two totals below, which are counted apart. We see all replicas at once; they find out only after the repair.',

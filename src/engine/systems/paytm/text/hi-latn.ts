@@ -79,19 +79,19 @@ export const text = {
   'reading.cards-declined-later': 'Baad mein decline',
   'reading.neft-unposted': 'Abhi darj nahi',
   'reading.neft-declined-later': 'Baad mein decline',
-  'reading.wallet-approved': 'Approved',
+  'reading.wallet-approved': 'Approved, sab wallets',
   'reading.wallet-difference': 'Reconciliation',
   'reading.wallet-difference.gloss':
     'Har woh conflict jismein user ko kuch bataya gaya, aur ledger kuch aur kehta hai. Inka total neeche ki do rakmon ka farak hai, jo alag se gini gayi hain. Humein sab replicas ek saath dikhte hain; unko khud repair ke baad pata chalta hai.',
   'reading.wallet-promised': 'Approve hue rupaye',
   'reading.wallet-covered': 'Khaaton se mile rupaye',
-  'reading.cards-approved': 'Approved',
+  'reading.cards-approved': 'Approved, sab cards',
   'reading.cards-difference': 'Reconciliation',
   'reading.cards-difference.gloss':
     'Har woh conflict jismein user ko kuch bataya gaya, aur ledger kuch aur kehta hai. Inka total neeche ki do rakmon ka farak hai, jo alag se gini gayi hain. Humein sab replicas ek saath dikhte hain; unko khud repair ke baad pata chalta hai.',
   'reading.cards-promised': 'Approve hue rupaye',
   'reading.cards-covered': 'Khaaton se mile rupaye',
-  'reading.neft-approved': 'Approved',
+  'reading.neft-approved': 'Approved, sab orders',
   'reading.neft-difference': 'Reconciliation',
   'reading.neft-difference.gloss':
     'Har woh conflict jismein user ko kuch bataya gaya, aur ledger kuch aur kehta hai. Inka total neeche ki do rakmon ka farak hai, jo alag se gini gayi hain. Humein sab replicas ek saath dikhte hain; unko khud repair ke baad pata chalta hai.',

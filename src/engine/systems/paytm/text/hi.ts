@@ -76,19 +76,19 @@ export const text = {
   'reading.cards-declined-later': 'बाद में डिक्लाइन',
   'reading.neft-unposted': 'अभी दर्ज नहीं',
   'reading.neft-declined-later': 'बाद में डिक्लाइन',
-  'reading.wallet-approved': 'मंज़ूर',
+  'reading.wallet-approved': 'मंज़ूर, सब वॉलेट',
   'reading.wallet-difference': 'हिसाब में फ़र्क़',
   'reading.wallet-difference.gloss':
     'Reconciliation: हर वह conflict जिसमें यूज़र को कुछ बताया गया, और ledger (खाता) कुछ और कहता है। इनका जोड़ नीचे की दो रक़मों का फ़र्क़ है, जो अलग से गिनी गई हैं। हमें सब replica एक साथ दिखते हैं; उन्हें ख़ुद केबल जुड़ने के बाद पता चलता है।',
   'reading.wallet-promised': 'मंज़ूर हुए रुपये',
   'reading.wallet-covered': 'खातों से मिले रुपये',
-  'reading.cards-approved': 'मंज़ूर',
+  'reading.cards-approved': 'मंज़ूर, सब कार्ड',
   'reading.cards-difference': 'हिसाब में फ़र्क़',
   'reading.cards-difference.gloss':
     'Reconciliation: हर वह conflict जिसमें यूज़र को कुछ बताया गया, और ledger (खाता) कुछ और कहता है। इनका जोड़ नीचे की दो रक़मों का फ़र्क़ है, जो अलग से गिनी गई हैं। हमें सब replica एक साथ दिखते हैं; उन्हें ख़ुद केबल जुड़ने के बाद पता चलता है।',
   'reading.cards-promised': 'मंज़ूर हुए रुपये',
   'reading.cards-covered': 'खातों से मिले रुपये',
-  'reading.neft-approved': 'मंज़ूर',
+  'reading.neft-approved': 'मंज़ूर, सब ऑर्डर',
   'reading.neft-difference': 'हिसाब में फ़र्क़',
   'reading.neft-difference.gloss':
     'Reconciliation: हर वह conflict जिसमें यूज़र को कुछ बताया गया, और ledger (खाता) कुछ और कहता है। इनका जोड़ नीचे की दो रक़मों का फ़र्क़ है, जो अलग से गिनी गई हैं। हमें सब replica एक साथ दिखते हैं; उन्हें ख़ुद केबल जुड़ने के बाद पता चलता है।',

@@ -29,7 +29,7 @@ export const text = {
   'end.money-conserved': 'No rupee was created or lost.',
   'end.money-created': '{money-created} came from nowhere.',
   'end.money-lost': '{money-lost} is gone.',
-  'end.still-pending': 'Phones that do not know yet: {pending}.',
+  'end.still-pending': 'Phones that have not checked yet: {pending}.',
   'said.1': '“On Diwali a payment takes 2.5 s, and 94 % succeed.” (Assumed figures.)',
   'measured.1':
     'Latency, p50: {payment-median}. Answered: {payment-availability}. The switch’s capacity is our setting.',
@@ -77,14 +77,14 @@ export const text = {
   'reading.credit-spent': 'Spent, then undone',
   'reading.credit-spent.gloss':
     'A saga has no isolation: a payee can spend a credit that is then cancelled.',
-  'reading.pending-now': 'Pending now',
+  'reading.pending-now': 'Phones on Pending',
   'reading.pending-now.gloss':
     'Pending means that the outcome is unknown. A timeout does not say whether the request was lost, or only the reply.',
   'reading.timed-out': 'Were Pending',
   'reading.pending-then-paid': 'Pending, then paid',
   'reading.pending-then-reversed': 'Pending, then reversed or never debited',
   'reading.refused-by-breaker': 'Refused by a circuit breaker',
-  'reading.other-banks-answered': 'Others answered',
+  'reading.other-banks-answered': 'Mumbai–Delhi answered',
   'reading.other-banks-answered.gloss':
     'Payments between the Mumbai and Delhi banks since the partition began. They need nothing of the Bengaluru bank.',
 

@@ -30,7 +30,7 @@ export const text = {
   'end.money-conserved': 'Na ek rupaya bana, na gayab hua.',
   'end.money-created': '{money-created} hawa se ban gaye.',
   'end.money-lost': '{money-lost} gayab hain.',
-  'end.still-pending': 'Phones jinko abhi pata nahi: {pending}.',
+  'end.still-pending': 'Jin phones ne abhi status nahi dekha: {pending}.',
   'said.1':
     '“Diwali par ek payment mein 2.5 s lagte hain, aur 94 % safal hote hain.” (Maane hue aankde.)',
   'measured.1':
@@ -79,14 +79,14 @@ export const text = {
   'reading.credit-spent': 'Kharch, phir cancel',
   'reading.credit-spent.gloss':
     'Saga mein isolation nahi hota: paane wala aisa credit kharch kar sakta hai jo baad mein cancel ho jaye.',
-  'reading.pending-now': 'Abhi Pending',
+  'reading.pending-now': 'Phones par Pending',
   'reading.pending-now.gloss':
     'Pending ka matlab: nateeja abhi pata nahi. Timeout se yeh pata nahi chalta ki request khoyi, ya sirf uska jawab.',
   'reading.timed-out': 'Pending hue',
   'reading.pending-then-paid': 'Pending, phir Paid',
   'reading.pending-then-reversed': 'Pending, phir reverse hue ya paise kate hi nahi',
   'reading.refused-by-breaker': 'Circuit breaker ne mana kiya',
-  'reading.other-banks-answered': 'Baakiyon ko jawab',
+  'reading.other-banks-answered': 'Mumbai–Delhi ko jawab',
   'reading.other-banks-answered.gloss':
     'Partition shuru hone ke baad Mumbai aur Delhi ke banks ke beech ke payments. Inhein Bengaluru ke bank ki zaroorat nahi.',
 

@@ -28,7 +28,7 @@ export const text = {
   'end.money-conserved': 'न एक रुपया बना, न ग़ायब हुआ।',
   'end.money-created': '{money-created} हवा से बन गए।',
   'end.money-lost': '{money-lost} ग़ायब हैं।',
-  'end.still-pending': 'फ़ोन जिनको अभी पता नहीं: {pending}।',
+  'end.still-pending': 'जिन फ़ोन ने अभी स्टेटस नहीं देखा: {pending}।',
   'said.1': '“दिवाली पर एक पेमेंट में 2.5 सेकंड लगते हैं, और 94 % सफल होते हैं।” (माने हुए आँकड़े।)',
   'measured.1':
     'Latency, p50: {payment-median}। जवाब मिला: {payment-availability}। स्विच की क्षमता हमारी सेटिंग है।',
@@ -76,14 +76,14 @@ export const text = {
   'reading.credit-spent': 'ख़र्च, फिर रद्द',
   'reading.credit-spent.gloss':
     'Saga में isolation नहीं होता: पाने वाला ऐसा क्रेडिट ख़र्च कर सकता है जो बाद में रद्द हो जाए।',
-  'reading.pending-now': 'अभी पेंडिंग',
+  'reading.pending-now': 'फ़ोन पर पेंडिंग',
   'reading.pending-now.gloss':
     'पेंडिंग का मतलब: नतीजा अभी पता नहीं। Timeout से यह पता नहीं चलता कि रिक्वेस्ट खोई, या सिर्फ़ उसका जवाब।',
   'reading.timed-out': 'पेंडिंग हुए',
   'reading.pending-then-paid': 'पेंडिंग, फिर हो गए',
   'reading.pending-then-reversed': 'पेंडिंग, फिर लौट आए या पैसे कटे ही नहीं',
   'reading.refused-by-breaker': 'Circuit breaker ने मना किया',
-  'reading.other-banks-answered': 'बाक़ियों को जवाब',
+  'reading.other-banks-answered': 'मुंबई–दिल्ली को जवाब',
   'reading.other-banks-answered.gloss':
     'Partition शुरू होने के बाद मुंबई और दिल्ली के बैंकों के बीच के पेमेंट। इन्हें बेंगलुरु के बैंक की ज़रूरत नहीं।',
 

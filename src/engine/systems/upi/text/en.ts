@@ -83,7 +83,7 @@ export const text = {
   'reading.credit-spent': 'Spent, then undone',
   'reading.credit-spent.gloss':
     'A saga has no isolation: a payee can spend a credit that is then cancelled.',
-  'reading.pending-now': 'Pending now',
+  'reading.pending-now': 'Phones on Pending',
   'reading.pending-now.gloss':
     'Pending means that the outcome is unknown. A timeout does not say whether the request was lost, or only the reply.',
   'reading.timed-out': 'Were Pending',

@@ -84,7 +84,7 @@ export const text = {
   'reading.credit-spent': 'Kharch, phir cancel',
   'reading.credit-spent.gloss':
     'Saga mein isolation nahi hota: paane wala aisa credit kharch kar sakta hai jo baad mein cancel ho jaye.',
-  'reading.pending-now': 'Abhi Pending',
+  'reading.pending-now': 'Phones par Pending',
   'reading.pending-now.gloss':
     'Pending ka matlab: nateeja abhi pata nahi. Timeout se yeh pata nahi chalta ki request khoyi, ya sirf uska jawab.',
   'reading.timed-out': 'Pending hue',

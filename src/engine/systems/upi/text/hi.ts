@@ -82,7 +82,7 @@ export const text = {
   'reading.credit-spent': 'ख़र्च, फिर रद्द',
   'reading.credit-spent.gloss':
     'Saga में isolation नहीं होता: पाने वाला ऐसा क्रेडिट ख़र्च कर सकता है जो बाद में रद्द हो जाए।',
-  'reading.pending-now': 'अभी पेंडिंग',
+  'reading.pending-now': 'फ़ोन पर पेंडिंग',
   'reading.pending-now.gloss':
     'पेंडिंग का मतलब: नतीजा अभी पता नहीं। Timeout से यह पता नहीं चलता कि रिक्वेस्ट खोई, या सिर्फ़ उसका जवाब।',
   'reading.timed-out': 'पेंडिंग हुए',
