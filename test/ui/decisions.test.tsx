@@ -128,7 +128,7 @@ it('measures a grid cell by cell, stops and continues, and opens the run of a ce
   expect(table.getAllByRole('columnheader')).toHaveLength(4);
   measureNext();
   await button(
-    /^4G, CP, no partition\. Payment p50: 1\d\d\sms\. Delhi answered, last 2 s: 100\s%\. Violations: 0$/,
+    /^4G, CP, no partition\. Payment p50: 1\d\d\sms\. Delhi served, last 2 s: 100\s%\. Violations: 0$/,
   );
 
   await user.click(await button('Stop'));
@@ -139,7 +139,7 @@ it('measures a grid cell by cell, stops and continues, and opens the run of a ce
   expect(batch.waiting).toHaveLength(23);
   for (let i = 0; i < 3; i++) measureNext();
   await button(
-    /^4G, CP, storm\. .* Delhi answered, last 2 s: 0\s% \(target missed\)\. Violations: 0$/,
+    /^4G, CP, storm\. .* Delhi served, last 2 s: 0\s% \(target missed\)\. Violations: 0$/,
   );
 
   const cell = await button(/^4G, AP, storm\. Payment/);

@@ -225,3 +225,9 @@ it('the seats demo sells the same seats to three buyers and shows their phones',
   expect(phones.map(({ last }) => last?.outcome)).toEqual(['ok', 'ok', 'ok']);
   expect(caption()).toMatch(/^Oversold: 90 seats, promised to 270 people; 180 have none\.$/);
 });
+
+it('a phone’s button offers the payee that the demo has just paid', async () => {
+  const house = await opened('upi');
+  await show(house, 'returned');
+  await button('Divya: Pay Meera ₹300');
+});

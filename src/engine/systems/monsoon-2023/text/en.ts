@@ -69,7 +69,7 @@ export const text = {
   'view.orders.order-1': 'Orders',
   'view.pay.wallet-andheri': 'Payments',
   'view.pay.wallet-andheri.gloss': 'Payments stay under CP, whatever the operator decides.',
-  'reading.andheri-now': 'Andheri answered, last 30 min',
+  'reading.andheri-now': 'Andheri answered in the last 30 min',
   'reading.andheri-now.gloss':
     'Availability of orders in Andheri in the last half hour of the story.',
   'reading.andheri-unanswered': 'Refused',

@@ -71,7 +71,7 @@ export const text = {
   'view.orders.order-1': 'Orders',
   'view.pay.wallet-andheri': 'Payments',
   'view.pay.wallet-andheri.gloss': 'Operator kuch bhi kare, payments CP mein hi rehte hain.',
-  'reading.andheri-now': 'Andheri ko jawab, pichhle 30 min',
+  'reading.andheri-now': 'Pichhle 30 min mein Andheri ko jawab',
   'reading.andheri-now.gloss':
     'Ghadi ke pichhle aadhe ghante mein Andheri mein orders ki availability.',
   'reading.andheri-unanswered': 'Mana hua',

@@ -65,7 +65,7 @@ export const text = {
   'view.orders.order-1': 'ऑर्डर',
   'view.pay.wallet-andheri': 'पेमेंट',
   'view.pay.wallet-andheri.gloss': 'ऑपरेटर कुछ भी करे, पेमेंट CP में ही रहते हैं।',
-  'reading.andheri-now': 'अंधेरी को जवाब, पिछले 30 मिनट',
+  'reading.andheri-now': 'पिछले 30 मिनट में अंधेरी को मिले जवाब',
   'reading.andheri-now.gloss': 'घड़ी के पिछले आधे घंटे में अंधेरी में ऑर्डर की availability।',
   'reading.andheri-unanswered': 'मना हुआ',
   'reading.andheri-unanswered.gloss': 'अंधेरी में ऑर्डर की वे request जो मना हुईं या timeout हो गईं।',

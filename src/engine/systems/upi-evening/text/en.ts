@@ -84,7 +84,7 @@ export const text = {
   'reading.pending-then-paid': 'Pending, then paid',
   'reading.pending-then-reversed': 'Pending, then reversed or never debited',
   'reading.refused-by-breaker': 'Refused by a circuit breaker',
-  'reading.other-banks-answered': 'Mumbai–Delhi answered',
+  'reading.other-banks-answered': 'Mumbai–Delhi served',
   'reading.other-banks-answered.gloss':
     'Payments between the Mumbai and Delhi banks since the partition began. They need nothing of the Bengaluru bank.',
 

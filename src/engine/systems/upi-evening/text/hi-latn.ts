@@ -86,7 +86,7 @@ export const text = {
   'reading.pending-then-paid': 'Pending, phir Paid',
   'reading.pending-then-reversed': 'Pending, phir reverse hue ya paise kate hi nahi',
   'reading.refused-by-breaker': 'Circuit breaker ne mana kiya',
-  'reading.other-banks-answered': 'Mumbai–Delhi ko jawab',
+  'reading.other-banks-answered': 'Mumbai–Delhi: jawab',
   'reading.other-banks-answered.gloss':
     'Partition shuru hone ke baad Mumbai aur Delhi ke banks ke beech ke payments. Inhein Bengaluru ke bank ki zaroorat nahi.',
 

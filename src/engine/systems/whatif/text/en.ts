@@ -75,7 +75,7 @@ export const text = {
   'variant.ap': 'AP, storm',
   'reading.payment-p50': 'Payment p50',
   'reading.payment-p50.gloss': 'Half of the payments that succeeded took at most this long.',
-  'reading.delhi-now': 'Delhi answered, last 2 s',
+  'reading.delhi-now': 'Delhi served, last 2 s',
   'reading.delhi-now.gloss': 'Availability in Delhi in the last 2 s.',
   'reading.delhi-unanswered': 'Refused in Delhi',
   'reading.violations': 'Violations',

@@ -78,7 +78,7 @@ export const text = {
   'variant.ap': 'AP, toofan',
   'reading.payment-p50': 'Payment p50',
   'reading.payment-p50.gloss': 'Safal payments mein se aadhe itne time ke andar ho gaye.',
-  'reading.delhi-now': 'Delhi ko jawab, pichhle 2 s',
+  'reading.delhi-now': 'Delhi ko jawab (2 s)',
   'reading.delhi-now.gloss': 'Pichhle 2 s mein Delhi ki availability.',
   'reading.delhi-unanswered': 'Delhi mein mana',
   'reading.violations': 'Violations',

@@ -73,7 +73,7 @@ export const text = {
   'variant.ap': 'AP, तूफ़ान',
   'reading.payment-p50': 'पेमेंट p50',
   'reading.payment-p50.gloss': 'सफल पेमेंट में से आधे इतने समय के अंदर हो गए।',
-  'reading.delhi-now': 'दिल्ली को जवाब, पिछले 2 s',
+  'reading.delhi-now': 'दिल्ली को जवाब (2 s)',
   'reading.delhi-now.gloss': 'पिछले 2 s में दिल्ली की availability।',
   'reading.delhi-unanswered': 'दिल्ली में मना',
   'reading.violations': 'Violations',
