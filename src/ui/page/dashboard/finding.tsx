@@ -35,7 +35,7 @@ export function DashboardFinding({
   const { answered: answers, closed } = sumAvailability(metrics.byPlace);
   const otherwise = (): string => {
     const { merges, isRegister } = focusOf(scenario);
-    if (merges) return text.consistency[isOrdered ? 'ordered' : 'merging'];
+    if (merges) return isOrdered ? text.consistency.ordered : text.consistency.merging;
     if (!isRegister) return text.consistency.unchecked;
     if (answers === 0 && closed > 0) return verdict.nobodyAnswered;
     // The idle hint refers to the traffic control, which lessons do not have.
