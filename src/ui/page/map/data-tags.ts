@@ -96,7 +96,11 @@ function moneyTags(
   return [...tags.values()];
 }
 
-function sumTags({ says: { map }, scenario }: FlowWords, slice: RunSummary): DataTag[] {
+function sumTags(
+  { says: { map }, scenario }: FlowWords,
+  slice: RunSummary,
+  isSmall: boolean,
+): DataTag[] {
   const { kept, key, isBehindFlows } = focusOf(scenario);
   const isMoney = kept === 'rupees';
   const { belowZero = {}, contributions = {}, lacking = {} } = slice;
@@ -114,7 +118,7 @@ function sumTags({ says: { map }, scenario }: FlowWords, slice: RunSummary): Dat
       const isShownKey = keys.length === 1 && keys[0] === key;
       // Replicas that agree on a list of keys say it once.
       const isSaid = all.slice(0, i).some(([, theirs]) => theirs.join() === keys.join());
-      if (keys.length === 0 || (isSaid && !isShownKey)) return [];
+      if (keys.length === 0 || (isSaid && (isSmall || !isShownKey))) return [];
       const [full, short] = isShownKey
         ? [map.belowZero]
         : [map.keysBelowZero(keys.length, isMoney), map.keysBelowZero(keys.length, false)];
@@ -150,7 +154,7 @@ export function dataTags(
     ...queues,
     ...moneyTags(speech, slice),
     ...others,
-    ...sumTags(speech, slice),
+    ...sumTags(speech, slice, isSmall),
   ]
     .filter((one) => one !== undefined)
     .map((one) => (isSmall ? one : { ...one, text: one.full }));

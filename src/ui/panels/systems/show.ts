@@ -40,10 +40,8 @@ export function show({ app, screen }: Led, one: Try): void {
   const keepOne = asOneStep(app, actionsOf(steps));
   const until = from + (steps.at(-1)?.after ?? 0) + STAYS;
   const { slice } = store.getState();
-  let captioned = -1;
-  let done = 0;
-  let isThere = false;
-  let isSkipping = false;
+  let [captioned, done] = [-1, 0];
+  let [isThere, isSkipping] = [false, false];
   const tell = (over: boolean): void =>
     screen.setState({ showing: { id, say: steps[captioned]?.say ?? null, over } });
   screen.setState({ look: host, cards: actorsOf(one) });
@@ -93,8 +91,7 @@ export function show({ app, screen }: Led, one: Try): void {
       if (isHere && now.replaying === null) begin();
       return;
     }
-    // The caption tells what the try does.
-    if (now.notice !== before.notice && now.notice?.action === 'undo') actions.dismissNotice();
+    dismissUndoNotice(app, now, before);
     if (now.run !== before.run) keepOne();
     if (now.playhead !== before.playhead) goOn();
     const due = captionStep(steps.slice(0, done), captioned, now);
@@ -129,6 +126,11 @@ export function show({ app, screen }: Led, one: Try): void {
   };
   showing.set(app, playing);
   hear(store.getState(), store.getState());
+}
+
+/** The caption tells what a try does, and a notice would cover the trail. */
+function dismissUndoNotice({ actions }: App, { notice }: State, before: State): void {
+  if (notice !== before.notice && notice?.action === 'undo') actions.dismissNotice();
 }
 
 /** The ending stays until the run changes or plays on. */
