@@ -55,10 +55,7 @@ export function show({ app, screen }: Led, one: Try): void {
     const { playhead } = store.getState();
     const due = steps.slice(done).filter(({ after }) => playhead >= from + after);
     done += due.length;
-    for (const action of actionsOf(due)) {
-      perform(app, action);
-      offerAgain({ app, screen }, action);
-    }
+    for (const action of actionsOf(due)) perform({ app, screen }, action);
     if (due.at(-1)?.pause && screen.getState().room) actions.play(false);
   };
   const begin = (): void => {
@@ -186,7 +183,9 @@ function offerAgain({ app, screen }: Led, action: Action): void {
   if (index >= 0) screen.setState({ transfers: { ...now.transfers, [client]: index } });
 }
 
-function perform({ actions }: App, action: Action): void {
+function perform(led: Led, action: Action): void {
+  const { actions } = led.app;
+  offerAgain(led, action);
   if (action.kind === 'mode') actions.setMode(action.mode);
   else if (action.kind === 'strategy') actions.tune([{ path: 'strategy', value: action.name }]);
   else if (action.kind === 'settings') actions.tune(action.settings);
