@@ -169,7 +169,6 @@ test('Back returns from a system to the gallery and the previous run, and Forwar
   turn();
   close();
   play('second');
-  open('system');
   expect([at, location.search]).toEqual([2, '']);
   go(-1);
   expect([page.shown, page.panel, location.hash]).toEqual([
