@@ -161,3 +161,24 @@ it('measures a grid cell by cell, stops and continues, and opens the run of a ce
   actions.undo();
   await eventually(house, () => expect(house.state().run).toEqual(before));
 });
+
+it('judges a cell by a condition that names a reading which the cell does not show', async () => {
+  const { scenario, variants, grid, readings } = builtInSystem('whatif')!;
+  const [shown] = grid!.cell;
+  const file = {
+    version: 1,
+    scenario: { ...scenario, name: 'mine' },
+    variants,
+    readings: { ...readings, floor: { measure: 'partitionTime', unit: 'ms' } },
+    scoreboard: [{ reading: shown, must: [shown, '>=', 'floor'] }],
+    grid: { ...grid, cell: [shown] },
+  };
+  const house = await renderApp({ free: true });
+  house.theatre.app.actions.openFile(JSON.stringify(file));
+  house.until((state) => state.scenario.name === 'mine' && state.replaying === null);
+  fireEvent.click(await button('Compare all'));
+  const table = await screen.findByRole('table', {}, SOON);
+  measureNext();
+  const cell = await within(table).findByRole('button', { name: /\d\sms/ }, SOON);
+  expect(cell.textContent).not.toContain('target missed');
+});

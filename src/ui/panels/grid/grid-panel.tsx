@@ -1,6 +1,6 @@
 /** A system's strategies by its variants. Each cell is measured from a run of its own, which it opens. */
 import { useMemo } from 'react';
-import { isMet } from '../../../engine/internal.ts';
+import { isMet, readingsOfConditions } from '../../../engine/internal.ts';
 import type { SystemRecord } from '../../../engine/internal.ts';
 import { gridRun } from '../../../store/run/grid-runs.ts';
 import { moment } from '../../../i18n/format.ts';
@@ -27,6 +27,9 @@ export function GridPanel() {
   );
 }
 
+const mustOf = ({ scoreboard }: SystemRecord, name: string) =>
+  scoreboard?.find(({ reading }) => reading === name)?.must;
+
 function SystemGrid(props: {
   readonly says: GridMessages;
   readonly record: SystemRecord;
@@ -40,8 +43,13 @@ function SystemGrid(props: {
   const { scenario } = shell.system!.base!;
   const shown = shell.system!.record.readings;
   const samples = useMemo(() => {
+    const conditions = names.flatMap((name) => {
+      const must = mustOf(record, name);
+      return must ? [must] : [];
+    });
+    const measured = [...names, ...readingsOfConditions(conditions)];
     const readings = Object.fromEntries(
-      names.map((name) => [name, shown[name] ?? record.readings[name]!]),
+      measured.map((name) => [name, shown[name] ?? record.readings[name]!]),
     );
     return rows.flatMap((row) =>
       columns.map((column) => ({
@@ -58,7 +66,7 @@ function SystemGrid(props: {
     return (
       values &&
       names.map((name) => {
-        const must = record.scoreboard?.find(({ reading }) => reading === name)?.must;
+        const must = mustOf(record, name);
         const value = values[name] ?? null;
         return {
           text: formatReading(record.readings[name]!, value),
