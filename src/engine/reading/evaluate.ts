@@ -93,10 +93,31 @@ export function evaluate(reading: Operand, simulation: Simulation, under = fromT
   }
 }
 
-export const valuesOf = (
+/** Simulates each other run once, with the observers that any of its measurements needs. */
+function sharedRuns(readings: readonly Reading[]): OtherRuns {
+  const runs = new Map<string, Simulation>();
+  const keyOf = ({ strategy, mode }: OtherRun): string => JSON.stringify([strategy, mode]);
+  const measurements = readings.flatMap(measurementsIn);
+  return (measurement, simulation) => {
+    const key = keyOf(measurement);
+    if (!runs.has(key)) {
+      const sharing = measurements.filter((one) => keyOf(one) === key);
+      const neediest = sharing.find(({ measure }) => OBSERVED.includes(measure)) ?? measurement;
+      runs.set(key, fromTheStart(neediest, simulation));
+    }
+    return runs.get(key)!;
+  };
+}
+
+export function valuesOf(
   readings: Readings,
   simulation: Simulation,
-): Record<string, number | null> =>
-  Object.fromEntries(
-    Object.entries(readings).map(([name, reading]) => [name, evaluate(reading, simulation).value]),
+): Record<string, number | null> {
+  const under = sharedRuns(Object.values(readings));
+  return Object.fromEntries(
+    Object.entries(readings).map(([name, reading]) => [
+      name,
+      evaluate(reading, simulation, under).value,
+    ]),
   );
+}
