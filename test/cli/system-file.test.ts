@@ -142,6 +142,16 @@ test.each<[string, string, Record<string, unknown>]>([
       ],
     },
   ],
+  [
+    'contradicts',
+    'grid.at',
+    { grid: { rows: ['wait'], columns: ['cut'], cell: ['reads'], at: '24 h' } },
+  ],
+  [
+    'out-of-range',
+    'endings.0.if.0.2',
+    { 'readings.ok': { ...OK, unit: 'count' }, 'endings.0.if.0.2': 'ok' },
+  ],
   ['contradicts', 'tries.0.steps.1.after', { 'tries.0.steps.0.after': '1 s' }],
   ['too-large', 'text.en.name', { 'text.en.name': 'x'.repeat(601) }],
   ['out-of-range', 'text.en.name', { 'text.en.name': '\u001b[2J' }],

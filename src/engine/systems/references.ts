@@ -5,6 +5,7 @@ import type { ValidationFailure } from '../validation/checks.ts';
 import { refused } from '../validation/problem.ts';
 import type { Parsed, Problem } from '../validation/problem.ts';
 import { MODES } from '../protocol/modes.ts';
+import { OUTCOMES } from '../reading/conditions.ts';
 import type { Condition } from '../reading/conditions.ts';
 import { isOfOtherRun, measurementsIn } from '../reading/evaluate.ts';
 import { MEASURES_MAX, checkNames, idsIn } from '../reading/schema.ts';
@@ -142,9 +143,12 @@ class Checker {
   }
 
   private condition([name, , to]: Condition, path: string) {
-    return (
-      this.reading(name, `${path}.0`) || (typeof to === 'string' && this.reading(to, `${path}.2`))
-    );
+    const problem = this.reading(name, `${path}.0`);
+    if (problem || typeof to !== 'string') return problem;
+    // A condition takes the name of an outcome literally, so it would never hold.
+    if (OUTCOMES.includes(to))
+      return refused('out-of-range', `${path}.2`, { expected: 'operand', received: `"${to}"` });
+    return this.reading(to, `${path}.2`);
   }
 
   private say(key: string | undefined, path: string) {
@@ -280,7 +284,13 @@ class Checker {
     yield* wrong;
     if (wrong.some(Boolean)) return;
     for (const strategy of grid.rows)
-      for (const variant of grid.columns) yield this.setup({ strategy, variant }, 'grid');
+      for (const variant of grid.columns) {
+        yield this.setup({ strategy, variant }, 'grid');
+        if (grid.at === undefined || this.unsound.has(variant)) continue;
+        const run = this.resolve({ strategy, variant });
+        if (run.ok && grid.at > run.value.duration)
+          yield fieldConflict('grid.at', 'above', 'scenario.duration');
+      }
   }
 
   private *claims(): Found {

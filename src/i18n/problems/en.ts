@@ -66,6 +66,7 @@ export const en = {
       key: 'letters from a to z, digits, -, _ and :, at most 64, no sign first',
       title: 'one line of text, at most 60 characters',
       line: 'one line of text, without control characters',
+      operand: 'a number, or a reading that is not named ok, declined, failed or unknown',
       whole: 'a whole number',
       µs: 'whole microseconds',
       time: 'a time in us, ms, s, min or h, such as "15 ms", or a number of microseconds, such as 15000',

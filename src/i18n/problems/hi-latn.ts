@@ -59,6 +59,7 @@ export const hiLatn: ProblemMessages = {
       key: 'a se z tak ke letters, digits, -, _ aur :, zyada se zyada 64, pehla letter ya digit',
       title: 'ek line ka text, zyada se zyada 60 characters',
       line: 'ek line ka text, bina control characters ke',
+      operand: 'ek number, ya aisi reading jiska naam ok, declined, failed ya unknown na ho',
       whole: 'whole number',
       µs: 'poore microseconds',
       time: 'us, ms, s, min ya h mein time, jaise "15 ms", ya microseconds ka number, jaise 15000',
