@@ -1,7 +1,7 @@
 /** Named media queries. A stylesheet writes `@media (--wide)`, and a script `matchMedia(BREAKPOINTS.wide)`. */
 export const BREAKPOINTS = {
   /** The side column and panels fit beside the map. */
-  wide: '(width >= 56.25em) and (height >= 37.5em)',
+  wide: '(min-width: 56.25em) and (min-height: 37.5em)',
   /** The opposite of `wide`: narrow or short. */
   compact: '(width < 56.25em), (height < 37.5em)',
   narrow: '(width < 56.25em)',
